@@ -120,6 +120,15 @@ function isWrite(call): boolean {
   return call.name === 'upload' || call.type === 'put';
 }
 
+// With these seeds, a renewal times out while the main connection is idle, and the holder would
+// give up a lock that became suspect.
+test.each([1_776_376_281, 1_776_376_283])(
+  'a lock does not become suspect while a slow leader answers pings, seed %i',
+  async (seed) => {
+    expect((await play(seed, SPEEDS['fsyncs of 1 s'], [])).endings).toEqual([]);
+  },
+);
+
 const RUNS = Array.from({ length: SEED_COUNT }, (_, at) => (FIRST_SEED + at) >>> 0).flatMap(
   (seed) => Object.keys(SPEEDS).map((name) => [name, seed] as const),
 );

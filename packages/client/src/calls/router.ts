@@ -466,6 +466,7 @@ export class Router {
     const nowMs = this.#ports.clock.monotonicMs();
     const isSilentToo =
       main !== connection && nowMs - main.receivedAtMs >= connection.silentMs(nowMs);
+    if (isSilentToo && connection.isOnlySlow) main.noteOnlySlow();
     if (isSilentToo) this.#abandon(main, message);
     else this.#ports.log.warn({ event: 'node_silent', address: connection.address }, message);
     this.#pool.unlist(connection);

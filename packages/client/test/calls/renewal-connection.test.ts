@@ -91,6 +91,28 @@ test.each([
   expect(lock.held).toBe(true);
 });
 
+test('the client also leaves the idle main connection when a slow disk hangs', async () => {
+  // The second renewal times out before the watch of the lock pings the main connection.
+  const lock = await acquire({ ttlMs: 12_000 });
+  watchOutcome(client.get('k'));
+  await world.advance(1_000);
+  const node = cluster.node(1);
+  const [main] = node.connections;
+  let renewals = 0;
+  node.script = (request, usual, connection) => {
+    if (request.type !== 'command') return usual();
+    renewals += 1;
+    if (renewals === 1) world.after(1_000, () => connection.reply(request.requestId, usual()));
+    return undefined;
+  };
+  while (renewals < 2) await world.advance(10);
+  await world.advance(1_400);
+  expect(node.connections).toContain(main);
+  await world.advance(200);
+  expect(node.connections).not.toContain(main);
+  expect(lock.state).toBe('leading');
+});
+
 test.each([{}, { ttlMs: 8_000, graceMs: 2_000 }])(
   'only the present leader keeps a connection for renewals: %j',
   async (options) => {
