@@ -11,6 +11,7 @@ import { startCluster } from '@raftd/scripts';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
 import {
+  CLIENT,
   expectFree,
   holdersOf,
   newName,
@@ -198,12 +199,33 @@ describe("a stop signal that also ends a job's child process", () => {
       `${sleep(500)}; ${SHUT_DOWN}`,
     ],
     ['exit(0)', `execSync(${BOTH})`, 'exit(0)'],
+    [
+      'a listener that is replaced',
+      `const child = promisify(exec)(${BOTH});
+        const [listener] = process.listeners('SIGTERM').slice(-1);
+        process.off('SIGTERM', listener).on('SIGTERM', listener);
+        await child`,
+      SHUT_DOWN,
+    ],
   ])('repeats the tick: %s', async ([, body, handler]) => {
     const { name, stdout } = await runWorker(onSigterm(handler) + job(body));
     await runWorker(job('void client.shutdown()'), { name });
     expect([stdout, ...(await resultsOf(name))]).toEqual(['', 'interrupted', 'succeeded']);
     expect((await shared.client.job(name).show()).lastRun.attempt).toBe(2);
   });
+
+  test.for(['SIGINT', 'SIGTERM'])(
+    '%s ends a blocked program at once if a library has removed the only listener',
+    async (signal) => {
+      const body = `process.on('${signal}', Date);
+        await promisify(exec)('true');
+        process.off('${signal}', Date);
+        process.kill(process.pid, '${signal}');
+        console.log('survived');
+        exit(0);`;
+      expect(await runWorker(job(body))).toMatchObject({ code: signal, stdout: '' });
+    },
+  );
 
   test.for([
     [
@@ -269,6 +291,12 @@ describe('after a logged error, SIGTERM still ends a program', () => {
     [
       'that has removed its listener',
       "process.on('SIGTERM', Date);",
+      "process.off('SIGTERM', Date)",
+    ],
+    [
+      'that has removed its listener, and has two copies of raftd',
+      `process.on('SIGTERM', Date);
+        (await import('${new URL('base/stop-signals.js?copy', CLIENT)}')).onStopSignal(Date);`,
       "process.off('SIGTERM', Date)",
     ],
     [
