@@ -134,6 +134,17 @@ test.for([
   }),
 );
 
+test('leases that another client revokes do not warn of expiries', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const { client, events } = await clientWithWarnings(cluster);
+    const operator = await cluster.connect();
+    for (let round = 0; round < 5; round += 1) {
+      const { id, signal } = await client.lease({ ttlMs: 4_000 });
+      await Promise.all([once(signal, 'abort'), operator.revokeLease(id)]);
+    }
+    expect(events).not.toContain('leases_expiring');
+  }));
+
 const untilLost = ({ signal }) => once(signal, 'abort');
 const WORKERS = {
   election: (client) => client.election('e').run({ ttlMs: 2_000 }, untilLost),

@@ -115,6 +115,11 @@ export class HeldLease {
     return this.check() ? this.#untilStopMs(this.#now()) : 0;
   }
 
+  /** Whether the time for work has ended. A revoked lease can be lost as `expired` before that. */
+  get hasRunOut(): boolean {
+    return this.#untilStopMs(this.#now()) <= 0;
+  }
+
   /** When the last acknowledged renewal was sent, on the monotonic clock. */
   get acknowledgedAtMs(): number {
     return this.#currentDeadline().sentAtMs;

@@ -37,7 +37,8 @@ export class LoopWatch {
     this.#ttls.change(lease.ttlMs, 1);
     lease.listen({
       onLost: (reason) => {
-        if (reason === 'expired') noteExpiry(this.#ports, lease, this.#runningMs());
+        if (reason === 'expired' && lease.hasRunOut)
+          noteExpiry(this.#ports, lease, this.#runningMs());
         remove();
         this.#ttls.change(lease.ttlMs, -1);
         if (this.#leases.isEmpty) this.#rest();
