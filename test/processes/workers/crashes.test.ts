@@ -201,10 +201,11 @@ describe("a stop signal that also ends a job's child process", () => {
     ['exit(0)', `execSync(${BOTH})`, 'exit(0)'],
     [
       'a listener that is replaced',
-      `const child = promisify(exec)(${BOTH});
+      `const ended = promisify(exec)('read line; ' + ${BOTH});
         const [listener] = process.listeners('SIGTERM').slice(-1);
         process.off('SIGTERM', listener).on('SIGTERM', listener);
-        await child`,
+        ended.child.stdin.end();
+        await ended`,
       SHUT_DOWN,
     ],
   ])('repeats the tick: %s', async ([, body, handler]) => {
@@ -285,6 +286,18 @@ test.for([
   expect((await runWorker(source, { cluster, releaseTimeoutMs: 200 })).code).toBe(0);
 });
 
+/** Listens to the stop signals, as a second copy of raftd in the program does. */
+const SECOND_COPY = `
+  (await import('${new URL('base/stop-signals.js?copy', CLIENT)}')).onStopSignal(Date);`;
+
+test('two copies of raftd let close-with-grace replace its listeners', async () => {
+  const action = `{ await promisify(exec)('true'); ${SIGTERM}; }`;
+  const source = `import { exec } from 'node:child_process';
+    import { promisify } from 'node:util';
+    ${withGrace(`${SHUT_DOWN}; console.log('closed')`)} ${SECOND_COPY} ${working('a job', action)}`;
+  expect(await runWorker(source)).toMatchObject({ code: 0, stdout: 'closed\n' });
+});
+
 describe('after a logged error, SIGTERM still ends a program', () => {
   test.for([
     ['that has no listener for it', '', ''],
@@ -295,8 +308,7 @@ describe('after a logged error, SIGTERM still ends a program', () => {
     ],
     [
       'that has removed its listener, and has two copies of raftd',
-      `process.on('SIGTERM', Date);
-        (await import('${new URL('base/stop-signals.js?copy', CLIENT)}')).onStopSignal(Date);`,
+      `process.on('SIGTERM', Date); ${SECOND_COPY}`,
       "process.off('SIGTERM', Date)",
     ],
     [

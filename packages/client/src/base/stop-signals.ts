@@ -8,6 +8,8 @@ const STOP_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 const callbacks = new Set<() => void>();
 /** The signals that the program handled when the last callback was added. */
 let handled: readonly NodeJS.Signals[] = [];
+/** Set while `listen` runs, so that two copies of raftd do not keep reacting to each other. */
+let isAdding = false;
 
 /** Calls back at the next SIGINT or SIGTERM that the program handles, before its own listeners. */
 export function onStopSignal(callback: () => void): Cancel {
@@ -24,7 +26,9 @@ export function onStopSignal(callback: () => void): Cancel {
 
 /** Uses a one-time listener that runs first, because some libraries count the listeners. */
 function listen(signal: NodeJS.Signals): void {
+  isAdding = true;
   process.prependOnceListener(signal, onSignal);
+  isAdding = false;
 }
 
 function stopListening(): void {
@@ -39,9 +43,9 @@ function onRemoved(event: string | symbol): void {
 }
 
 /** Listens again if the program is about to add its first listener. */
-function onAdded(event: string | symbol, listener: unknown): void {
+function onAdded(event: string | symbol): void {
   const signal = handled.find((it) => it === event);
-  if (signal && listener !== onSignal && process.listenerCount(signal) === 0) listen(signal);
+  if (signal && !isAdding && process.listenerCount(signal) === 0) listen(signal);
 }
 
 /** `signal` is undefined if the program emits the event. */
