@@ -76,6 +76,16 @@ describe('an event loop stall', () => {
     expect(leadership.signal.reason).toMatchObject({ reason: 'suspect' });
   });
 
+  it('is still noticed after another grant has ended', async () => {
+    const leadership = await lead(world, client);
+    const other = client.lock('other').acquire({ ttlMs: TTL });
+    await world.advance(20);
+    void (await other).release();
+    await world.advance(20);
+    world.block(TTL * 0.35);
+    expect(leadership.state).toBe('suspect');
+  });
+
   it('is watched only while something is held', async () => {
     const before = world.liveTimers.all;
     const leadership = await lead(world, client);
