@@ -18,7 +18,8 @@ export function splitReads(db, replica) {
 }
 
 const CALLS = {
-  install: (fence) => fence.install().then(() => fence.install()),
+  install: (fence) => fence.install(),
+  'a repeated install': (fence) => fence.install().then(() => fence.install()),
   maximum: (fence) => fence.maximum(A.lock),
   'a refused write': (fence) => outcome(fence.write({ ...A, token: 1n }, insert('stale'))),
   'a write with an isolation level': (fence) =>
@@ -33,19 +34,23 @@ const CALLS = {
       .then(() => other.query('COMMIT')),
 };
 
+/** On a single connection, these run beside the caller's own transaction, and must not end it. */
+const PLAIN_READS = ['a repeated install', 'maximum'];
+
 export function testMySqlSessions(sql: SqlAdapter) {
   test.for([
     ['a pool', 'autocommit = 0'],
     ['a connection', 'autocommit = 0'],
     ['a pool', "autocommit = 0, completion_type = 'CHAIN'"],
-  ])('no call leaves a transaction open on %s with %s', async ([kind, settings]) => {
+  ])('on %s with %s, only a plain read leaves a transaction open', async ([kind, settings]) => {
     await sql.fence().raise(A);
     const db = kind === 'a pool' ? sql.pool(1) : await sql.connect();
     const other = await sql.connect();
     await db.query(`SET ${settings}`);
     for (const [name, call] of Object.entries(CALLS)) {
+      const isOpen = kind === 'a connection' && PLAIN_READS.includes(name);
       expect.soft(await outcome(call(sql.fence({}, db), other)), name).toBe('ok');
-      expect.soft(await isInTransaction((it) => db.query(it)), name).toBe(false);
+      expect.soft(await isInTransaction((it) => db.query(it)), name).toBe(isOpen);
       await db.query('ROLLBACK AND NO CHAIN');
     }
   });
@@ -79,12 +84,13 @@ export function testMySqlSessions(sql: SqlAdapter) {
     expect(await outcome(sql.fence({}, pool).precheck(A))).toBe('FENCED');
   });
 
-  test.for([0, 1, 2])(
-    'a read on a single connection spares a transaction that begins %i statements later',
-    async (count) => {
+  test.for([0, 1, 2].flatMap((count) => [0, 1].map((autocommit) => [count, autocommit])))(
+    'a read on one connection spares a transaction that begins %i statements later, autocommit %i',
+    async ([count, autocommit]) => {
       const db = await sql.connect();
       const fence = sql.fence({}, db);
       await fence.raise(A);
+      await db.query(`SET autocommit = ${autocommit}`);
       const reading = fence.maximum(A.lock);
       for (let sent = 0; sent < count; sent += 1) await db.query('DO 0');
       await db.query('BEGIN');

@@ -16,7 +16,6 @@ import { guardMark } from './fence-table.js';
 export type EitherApi<T> = T | { promise(): T };
 
 const STATUS_IN_TRANSACTION = 1;
-const STATUS_AUTOCOMMIT = 2;
 const SERVER_IS_READ_ONLY = ['1290', '1836'];
 const TRANSACTION_IS_OPEN = '1568';
 const LOCK_WAIT_TIMEOUT = '1205';
@@ -108,12 +107,8 @@ export async function withConnection<T>(
 
 /** Runs a statement without rows, and returns whether a transaction is then open. */
 async function isOpenAfter(connection: Connection, sql: string): Promise<boolean> {
-  return ((await statusAfter(connection, sql)) & STATUS_IN_TRANSACTION) !== 0;
-}
-
-async function statusAfter(connection: Connection, sql: string): Promise<number> {
   const [{ serverStatus }] = await connection.query<ResultSetHeader>(sql);
-  return serverStatus;
+  return (serverStatus & STATUS_IN_TRANSACTION) !== 0;
 }
 
 /** Rolls back, whatever the session's `completion_type` is, or else closes the connection. */
@@ -140,19 +135,15 @@ export function primarySessionOf(connection: Connection): SqlSession {
  * read would fix a snapshot that lacks that leader's writes.
  *
  * On a single connection, the caller can begin a transaction at any moment, which a ROLLBACK of the
- * guard would end. There the read gets a transaction only if it would otherwise leave one open.
+ * guard would end. There the read is a plain one, even if it then leaves a transaction open.
  */
 export function readOutsideTransaction<T>(
   db: Pool | Connection,
   read: (session: SqlSession) => Promise<T>,
 ): Promise<T> {
   if (isPool(db)) return withConnection(db, (it) => read(primarySessionOf(it)));
-  if (WorkScope.occupies(coreOf(db))) return read(sessionOf(db));
-  return enqueue(coreOf(db), async () => {
-    const status = await statusAfter(db, 'DO 0');
-    const wouldBegin = (status & (STATUS_IN_TRANSACTION | STATUS_AUTOCOMMIT)) === 0;
-    return read(wouldBegin ? primarySessionOf(db) : sessionOf(db));
-  });
+  const readPlainly = (): Promise<T> => read(sessionOf(db));
+  return WorkScope.occupies(coreOf(db)) ? readPlainly() : enqueue(coreOf(db), readPlainly);
 }
 
 /** The variable that makes transactions read-only. It has another name before MariaDB 11.1. */
