@@ -48,6 +48,14 @@ const WAYS = {
   'write at repeatable read': (fence) =>
     fence.write(B, chargeOnce, { isolation: 'repeatable read' }),
   'write without a token': () => createFence(pool, { mode: 'observe' }).write({}, chargeOnce),
+  'write without a token, which sets its isolation level late': () =>
+    createFence(pool, { mode: 'observe' }).write({}, (db) =>
+      drizzle(db).transaction(async () => {
+        await db.query("SET timezone = 'UTC'");
+        await db.query('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+        await chargeOnce(db);
+      }),
+    ),
   check: (fence) => chargeAfter((db) => fence.check(B, db)),
   'the SQL function': () => chargeAfter((db) => callCheck({ dialect: 'postgres' }, db, B)),
 };
@@ -66,7 +74,8 @@ test('a new leader does not charge again', async () => {
 test.for([
   ['SAVEPOINT a', 'ROLLBACK TO a', 'RELEASE a'],
   ['BEGIN', 'SAVEPOINT b', 'ROLLBACK TO b'],
-  ['BEGIN', '/* app */ -- tag\nSAVEPOINT b', 'RELEASE b'],
+  ['BEGIN', '/* app /* nested */ */ -- tag\r\nSAVEPOINT b', 'RELEASE b'],
+  ['BEGIN', 'SET search_path = pg_catalog', 'RESET search_path'],
   ['BEGIN', 'LOCK TABLE log IN ACCESS SHARE MODE', 'LOCK TABLE log IN ROW SHARE MODE'],
   ["SELECT 'rollback to v1'", 'SET CONSTRAINTS ALL DEFERRED', 'RESET ALL'],
   ['SET LOCAL search_path = pg_catalog', 'START TRANSACTION', 'COMMIT'],
@@ -86,6 +95,24 @@ test.for([
     }
     if (statements[0] === 'BEGIN') await db.query('COMMIT');
   });
+});
+
+test.for([
+  "SET timezone = 'Asia/Tokyo'",
+  "SET SESSION TIME ZONE 'Asia/Tokyo'",
+  "SET LOCAL timezone = 'Asia/Tokyo'",
+  'RESET timezone',
+])('a failed inner transaction undoes %s on the standby too', SOAK, async (sql) => {
+  const single = new pg.Pool({ connectionString: used.server.url, max: 1 });
+  onTestFinished(() => single.end());
+  await single.query("SET timezone = 'Europe/Paris'");
+  const writing = createFence(single).write(B, (db) =>
+    drizzle(db).transaction(() => db.query(sql).then(() => Promise.reject(new Error('failed')))),
+  );
+  await expect(writing).rejects.toThrow('failed');
+  await insert('charged')(primary);
+  expect(await log(single), 'reads go to the standby').toEqual([]);
+  expect((await single.query('SHOW timezone')).rows).toEqual([{ TimeZone: 'Europe/Paris' }]);
 });
 
 test.for(['a pool', 'a client'])('precheck on %s knows the newest token', SOAK, async (kind) => {

@@ -35,8 +35,8 @@ export function createHandle(client: ClientBase, scope: WorkScope, grant?: Grant
   const driver = client as { query(config: unknown, values?: unknown): Promise<unknown> };
   // Without a token, no check has taken the snapshot, so an inner BEGIN can still set the level.
   const stay = grant === undefined ? stayOnPrimary() : STAY_WITH_SNAPSHOT;
-  // Pgpool would send a query with only a LOCK to a standby too.
-  const returnToPrimary = (): Promise<unknown> => driver.query(`${stay}; SELECT`);
+  // Pgpool would send a query with only one LOCK to a standby too.
+  const returnToPrimary = (): Promise<unknown> => driver.query(`${stay}; ${stay}`);
   /** Whether an inner BEGIN has reached only the primary. */
   let isBeginHidden = false;
   const query = (config: unknown, ...rest: unknown[]): unknown => {

@@ -3,6 +3,8 @@
 // Pgpool keeps a transaction's reads on the primary once it has seen a write. It forgets that write
 // at each BEGIN and ROLLBACK TO, and it judges a query by its first statement.
 
+import { firstWordsOf } from '../sql/statements.js';
+
 /** Keeps a single read on the primary. It must be the very start of the query. */
 export const ON_PRIMARY = '/*NO LOAD BALANCE*/';
 
@@ -21,9 +23,13 @@ export function stayOnPrimary(table = 'pg_catalog.pg_am'): string {
  */
 export const STAY_WITH_SNAPSHOT = 'SELECT 1 FOR SHARE';
 
-/** Whether Pgpool 4.3 may send the text to a standby too, where it needs an open transaction. */
+/**
+ * Whether Pgpool may send the text to a standby too, where it needs an open transaction: to run at
+ * all, or so that a rollback undoes it. The excluded forms of SET leave nothing in the session.
+ */
 export function needsBeginOnStandby(sql: string): boolean {
-  return /^(\s|--.*\n|\/\*([^*]|\*(?!\/))*\*\/)*(SAVEPOINT|LOCK)\b/i.test(sql);
+  const words = firstWordsOf(sql, 'postgres');
+  return /^(SAVEPOINT|LOCK|RESET|SET(?! (LOCAL|TRANSACTION|CONSTRAINTS)\b))\b/.test(words);
 }
 
 /** Whether the text may roll back to a savepoint. A wrong `true` costs only a round trip. */

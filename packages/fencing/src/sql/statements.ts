@@ -59,6 +59,11 @@ export function transactionControlOf(
   return undefined;
 }
 
+/** Returns the first words of the text's first statement, in upper case and without comments. */
+export function firstWordsOf(sql: string, dialect: Dialect): string {
+  return split(sql, dialect)[0] ?? '';
+}
+
 function classify(statement: string, dialect: Dialect): TransactionControl | undefined {
   if (BEGIN.test(statement)) return 'begin';
   if (PLAIN_END.test(statement)) return /^(COMMIT|END)/.test(statement) ? 'commit' : 'rollback';
