@@ -93,7 +93,7 @@ it('L8: refuses an old renewal that extends a lease, and a late one that revives
 function appended(index: number, clusterTimeMs: number, kind = 'no-op'): Stepped {
   const at = { term: 1, votedFor: undefined, role: 'leader', leaderId: undefined } as const;
   const last = { commitIndex: 0, appliedIndex: 0, lastIndex: index, electionDeadlineMs: undefined };
-  const payload = new Uint8Array();
+  const payload = new Uint8Array(kind === 'configuration' ? 8 : 0);
   const entry = { index, term: 1, kind, clusterTimeMs, payload };
   return {
     type: 'stepped',
@@ -151,6 +151,20 @@ it('L7: does not judge a stamp that two leaders gave to the same command', () =>
   run.tell(appended(4, 601));
   run.commit(undefined, 601);
   run.finish();
+});
+
+// Seed 0x7aab20b4: a configuration was taken for the later no-op of another leader.
+it.for([true, false])('L7: does not judge a configuration, with a rival no-op: %s', (hasRival) => {
+  const run = new HandRun();
+  run.trueMs = 3_000;
+  run.tell(appended(2, 500, 'configuration'));
+  run.tell(appended(3, 2_500));
+  run.trueMs = 5_000;
+  if (hasRival) run.tell(appended(2, 500));
+  run.commit(undefined, 500);
+  run.commit(undefined, 2_500);
+  run.tell(appended(4, 5_000));
+  expectBroken('L7', () => run.commit(undefined, 5_000));
 });
 
 it('L11: refuses, in liveness mode, a lease that is not ended long after its time', () => {

@@ -79,9 +79,14 @@ export function clusterTimeAdvances({ profile, probe, broken }: HistoryContext):
 }
 
 interface Append {
-  readonly stampMs: number;
-  readonly payload: Uint8Array;
+  readonly entry: Entry;
   readonly atMs: number;
+}
+
+/** Whether the state machine sees no difference. It gets only a command's payload. */
+function appliesAs({ kind, clusterTimeMs, payload }: Entry, applied: CanonicalEntry): boolean {
+  const given = kind === 'command' ? payload : new Uint8Array();
+  return clusterTimeMs === applied.stampMs && isSameBytes(given, applied.payload);
 }
 
 /**
@@ -98,9 +103,10 @@ export function clusterTimeNotTooFast(context: HistoryContext): StormChecker {
   let lowest: { readonly phi: number; readonly index: number; readonly atMs: number } | undefined;
   let appliedIndex = 0;
 
-  const onProposed = ({ index, clusterTimeMs: stampMs, payload }: Entry): void => {
+  const onProposed = (entry: Entry): void => {
+    const { index } = entry;
     if (index <= appliedIndex) return;
-    const append = { stampMs, payload, atMs: probe.trueMs };
+    const append = { entry, atMs: probe.trueMs };
     const others = appended.get(index);
     if (others === undefined) appended.set(index, [append]);
     else others.push(append);
@@ -130,12 +136,11 @@ export function clusterTimeNotTooFast(context: HistoryContext): StormChecker {
       const candidates = appended.get(entry.index);
       if (candidates === undefined) return;
       appended.delete(entry.index);
-      const [proposed, ...others] = candidates.filter(
-        ({ stampMs, payload }) => stampMs === entry.stampMs && isSameBytes(payload, entry.payload),
-      );
+      const [proposed, ...others] = candidates.filter((it) => appliesAs(it.entry, entry));
       // If two leaders proposed identical entries, the wrong one's time could cause a false alarm.
       if (proposed === undefined || others.length > 0) return;
-      checkStamp(entry, proposed.atMs);
+      // A configuration reuses the previous timestamp, while the leader's clock runs on.
+      if (proposed.entry.kind !== 'configuration') checkStamp(entry, proposed.atMs);
     },
   };
 }
