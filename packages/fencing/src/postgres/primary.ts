@@ -24,8 +24,8 @@ export function stayOnPrimary(table = 'pg_catalog.pg_am'): string {
 export const STAY_WITH_SNAPSHOT = 'SELECT 1 FOR SHARE';
 
 /**
- * Whether Pgpool may send the text to a standby too, where it needs an open transaction: to run at
- * all, or so that a rollback undoes it. The excluded forms of SET leave nothing in the session.
+ * Whether Pgpool 4.3 may send the text to a standby too, where it needs an open transaction: to run
+ * at all, or so that a rollback undoes it. The excluded forms of SET leave nothing in the session.
  */
 export function needsBeginOnStandby(sql: string): boolean {
   const words = firstWordsOf(sql, 'postgres');
