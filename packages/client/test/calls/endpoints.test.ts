@@ -25,6 +25,12 @@ describe('endpoints', () => {
     expect(parseEndpoints(['n1:1', 'ws://n2:2', '[::1]:3', 'n1:1'])).toEqual(three);
   });
 
+  it('may have empty entries and spaces, but need one address', () => {
+    expect(parseEndpoints(['n1:1, ,n2:2,', ''])).toEqual(['n1:1', 'n2:2']);
+    for (const none of [[], ' , '])
+      expect(() => parseEndpoints(none)).toThrow('must contain at least one address');
+  });
+
   it.each([
     '',
     'n1',
@@ -138,6 +144,8 @@ describe('back-off', () => {
 });
 
 it('refuses endpoints of which no host can exist, but not a list that has a usable one', () => {
-  expect(() => parseEndpoints('10.0.0.256:7400,<ip3>:7400')).toThrow(/host name.*10\.0\.0\.256/);
+  expect(() => parseEndpoints('10.0.0.256:7400,<ip3>:7400')).toThrow(
+    /endpoints.*host name.*10\.0\.0\.256/,
+  );
   expect(parseEndpoints('10.0.0.256:7400,ws://proxy/raftd')).toHaveLength(2);
 });
