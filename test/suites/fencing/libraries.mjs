@@ -59,6 +59,10 @@ async function connectPostgresJs(name, url, hooks) {
   return postgres(url, { types, transform });
 }
 
+// Without a timeout, `end` never returns if a connection was closed during a statement. That can
+// happen behind Pgpool-II when a statement fails and the next one has already been sent.
+const endPostgresJs = (sql) => sql.end({ timeout: 5 });
+
 function openPostgresJs(sql) {
   return {
     names: { sql },
@@ -67,7 +71,7 @@ function openPostgresJs(sql) {
       Promise.any([tx.unsafe(text), tx.savepoint((it) => it.unsafe(text))]),
     transaction: (body) => sql.begin(body),
     nested: (tx, body) => tx.savepoint(body),
-    close: () => sql.end(),
+    close: () => endPostgresJs(sql),
   };
 }
 
@@ -112,7 +116,7 @@ const LIBRARIES = {
   async 'Drizzle on postgres.js 3'(_, url, { hooks }) {
     const sql = await connectPostgresJs('postgres-3', url, hooks);
     return await openDrizzle('drizzle-orm/postgres-js', 'drizzle-orm/pg-core', sql, () =>
-      sql.end(),
+      endPostgresJs(sql),
     );
   },
   Kysely: async (...args) => openKysely(await import('kysely'), ...args),
