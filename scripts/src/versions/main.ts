@@ -32,14 +32,20 @@ const PARTS: Readonly<Record<string, () => void>> = {
   newest: () => testLibraries('newest'),
 };
 
-for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS)) {
-  const part = PARTS[name];
-  if (part === undefined) throw new Error(`the parts are ${Object.keys(PARTS).join(', ')}`);
-  part();
-}
+// All parts are checked before the first one starts, because each takes minutes.
+const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
+for (const part of names.map(runnablePart)) part();
 for (const { text, hasPassed } of results)
   process.stdout.write(`${hasPassed ? 'ok' : 'FAILED'}: ${text}\n`);
 process.exitCode = results.every(({ hasPassed }) => hasPassed) ? 0 : 1;
+
+function runnablePart(name: string): () => void {
+  const part = PARTS[name];
+  if (part === undefined) throw new Error(`the parts are ${Object.keys(PARTS).join(', ')}`);
+  if (['oldest', 'newest'].includes(name) && Number.parseInt(process.versions.node, 10) < 24)
+    throw new Error('run this job with Node.js 24, which all of the libraries support');
+  return part;
+}
 
 function test(text: string, node: string, args: string[], cwd = ROOT, more: object = {}): void {
   process.stdout.write(`\n== ${text}\n`);
@@ -94,8 +100,6 @@ function testOtherRuntimes(): void {
 }
 
 function testLibraries(which: 'oldest' | 'newest'): void {
-  if (Number.parseInt(process.versions.node, 10) < 24)
-    throw new Error('run this job with Node.js 24, which all of the libraries support');
   const versions = new Map<string, string>();
   const rows = MANUAL.matchAll(/^\| `(\S+)` \| ([\d.]+) \| ([\d.]+) \|$/gm);
   for (const [, name = '', oldest = '', series] of rows) {
