@@ -58,6 +58,8 @@ const onSigterm = (handler) => `process.on('SIGTERM', async () => { ${handler}; 
 const sleep = (ms) => `await new Promise((resolve) => setTimeout(resolve, ${ms}))`;
 const SHUT_DOWN = 'await client.shutdown()';
 const SIGTERM = "process.kill(process.pid, 'SIGTERM')";
+/** Blocks until a signal ends the process. On Deno, another thread does that a moment later. */
+const BLOCK = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10_000)';
 
 async function causesOf(election) {
   const { handOvers } = await shared.client.election(election).history();
@@ -231,6 +233,7 @@ describe('a stop signal that breaks a job', () => {
         await promisify(exec)('true');
         process.off('${signal}', Date);
         process.kill(process.pid, '${signal}');
+        ${BLOCK};
         console.log('survived');
         exit(0);`;
       expect(await runWorker(job(body))).toMatchObject({ code: signal, stdout: '' });
@@ -389,7 +392,7 @@ test('two copies of raftd let close-with-grace replace its listeners', async () 
 });
 
 test('with two copies of raftd, SIGTERM ends a blocked program that has removed its listener', async () => {
-  const action = `{ process.off('SIGTERM', Date); ${SIGTERM}; exit(0); }`;
+  const action = `{ process.off('SIGTERM', Date); ${SIGTERM}; ${BLOCK}; exit(0); }`;
   const source = `process.on('SIGTERM', Date); ${SECOND_COPY} ${working('a job', action)}`;
   expect((await runWorker(source)).code).toBe('SIGTERM');
 });
