@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The compatibility tests build earlier releases.
+          # The compatibility tests build the last release.
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v3
       - run: git config --global --add safe.directory '*'

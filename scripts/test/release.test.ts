@@ -4,6 +4,7 @@ import { withVersion } from '../src/release/version.js';
 // NEW marks a version that must change.
 test.each([
   ['sim/package.json', '{\n  "version": "NEW",\n  "dependencies": {\n    "a": "2.3.1"'],
+  ['src/wire/versions.ts', "export const RELEASE = 'NEW';\n// Before 2.3.1"],
   ['helm/Chart.yaml', 'version: NEW\nappVersion: NEW'],
   ['kubernetes/raftd.yaml', 'image: example.com/raftd:NEW'],
   ['README.md', 'npm install ./raftd-NEW.tgz ./raftd-client-NEW.tgz ./raftd-2.3.10.tgz'],

@@ -22,13 +22,14 @@ export const COMMITS = {
   '0.9.0': 'd3526bfd8d3d48f89649d5b6a05485d8d0936c70',
   '1.0.0': 'd5dbb0ba128be0e7ad9b6b8b0e2adea2a67c926b',
   '1.1.0': 'dd16fe99b704ff868c56923cd2ec87854d7437db',
+  '1.2.0': '7d4ad9100245fcc833c4519e9bacda94d956d4a4',
 } as const;
 
 export type Release = keyof typeof COMMITS;
 
 /** Oldest first. */
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
-export const LAST_RELEASE: Release = '1.1.0';
+export const LAST_RELEASE: Release = '1.2.0';
 
 /** The releases whose data CI opens, with the formats that they introduced. */
 const NEW_FORMATS: Readonly<Partial<Record<Release, string>>> = {

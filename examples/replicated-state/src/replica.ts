@@ -326,7 +326,7 @@ export class Replica<Value = unknown> {
   #apply(changes: Changes<KeyValue>, revision: number): void {
     this.#stop.signal.throwIfAborted();
     if (changes.get(`${this.#prefix}head`)?.valueText === '')
-      throw new Error(`${this.#prefix} has data of 0.9.0's replica; see raftd's "Older releases"`);
+      throw new Error(`${this.#prefix} has data of 0.9.0's replica; see raftd's "Upgrading"`);
     const changed: string[] = [];
     for (const [fullKey, record] of changes) {
       const name = fullKey.slice(this.#prefix.length);

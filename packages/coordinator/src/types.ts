@@ -136,10 +136,7 @@ export interface Settings {
    * that the reply to an applied transaction can be delivered.
    */
   readonly txnReplyBytesMax: number;
-  /**
-   * Limits on the election history. Default: `DEFAULT_HISTORY`. If unset, the field is not encoded,
-   * so that older members (below feature level 3) can still decode the settings.
-   */
+  /** Limits on the election history. Default: `DEFAULT_HISTORY`. If unset, the field is not encoded. */
   readonly history?: HistoryLimits | undefined;
 }
 

@@ -30,13 +30,6 @@ describe('acquire', () => {
     expect(log.run(acquire('b', fields))).toMatchObject({ refusal: { code } });
     expect([leasesOf(log), log.holder('l'), log.events]).toEqual([['a'], 'a', []]);
   });
-
-  test('and release are refused below feature level 8', () => {
-    const log = new TestLog({ featureLevel: 7 });
-    for (const command of [acquire('a'), release('a')])
-      expect(log.run(command)).toMatchObject({ refusal: { code: 'FEATURE_UNAVAILABLE' } });
-    expect(leasesOf(log)).toEqual([]);
-  });
 });
 
 describe('release', () => {

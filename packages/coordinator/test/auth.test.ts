@@ -328,10 +328,9 @@ test.each([
   expect(machine.auth).toBe(auth);
 });
 
-test('users need feature level 5', () => {
-  const log = new TestLog({ featureLevel: 4 });
-  expect(outcome(log.run(change('user-add', 'user')))).toBe('FEATURE_UNAVAILABLE');
-  expect(log.coordinator.auth).toBeUndefined();
+test('users are unknown until the log has reached feature level 5', () => {
+  const at = (featureLevel) => new TestLog({ featureLevel }).coordinator.auth?.record.enabled;
+  expect([at(4), at(5)]).toEqual([undefined, false]);
 });
 
 test('a snapshot keeps users, owners and who evicted a holder', () => {
@@ -401,14 +400,13 @@ test('permissions for one key and for ranges allow those keys only', () => {
 });
 
 test.each([
-  [7, ['FEATURE_UNAVAILABLE', 'write']],
-  [8, ['ok', 'ok']],
-])('ranges, and deletes across two prefixes, at level %i', (level, expected) => {
+  [7, 'write'],
+  [8, 'ok'],
+])('a delete across two prefixes at level %i', (level, expected) => {
   const { send, admin } = setUp(undefined, level);
   admin('role-grant', 'worker', allow('a0', 'write'));
   const across = { type: 'delete-range', start: 'a/', end: 'a1', guards: [] };
-  const results = [admin('role-grant', 'worker', keys('read', 'k', '')), send('peer', across)];
-  expect(results.map(outcome)).toEqual(expected);
+  expect(outcome(send('peer', across))).toBe(expected);
 });
 
 test("etcd's enable needs an administrator of that name, and does not make the sender one", () => {
@@ -424,11 +422,8 @@ test("etcd's enable needs an administrator of that name, and does not make the s
   expect([machine.auth.record.enabled, machine.auth.users.has('stranger')]).toEqual([true, false]);
 });
 
-test.each([
-  [7, 'FEATURE_UNAVAILABLE'],
-  [8, 'ok'],
-])('granting the backup permission at level %i', (level, expected) => {
-  const { admin } = setUp(undefined, level);
-  expect(outcome(admin('role-add', 'saver', allow('', 'backup')))).toBe(expected);
-  expect(outcome(admin('role-grant', 'worker', allow('', 'backup')))).toBe(expected);
+test('a role can get the backup permission', () => {
+  const { admin } = setUp();
+  expect(outcome(admin('role-add', 'saver', allow('', 'backup')))).toBe('ok');
+  expect(outcome(admin('role-grant', 'worker', allow('', 'backup')))).toBe('ok');
 });

@@ -87,9 +87,7 @@ describe('keys bound to an election', () => {
     expect(log.show('a')).toBeUndefined();
   });
 
-  test('are not bound below the feature level, nor by an empty name', () => {
-    const old = new TestLog({ featureLevel: 2 });
-    expect(codeOf(old.run(bind('a', 'jobs/')))).toBe('FEATURE_UNAVAILABLE');
+  test('are not bound by an empty name, nor beyond the limit', () => {
     const log = new TestLog({ featureLevel: 3 });
     expect(refusalOf(log.run(bind('a', '')))).toMatchObject({ field: 'prefix' });
     expect(refusalOf(log.run(bind('', 'jobs/')))).toMatchObject({ field: 'election' });

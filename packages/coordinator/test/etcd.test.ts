@@ -213,10 +213,6 @@ test('any session releases an HTTP lease at once, but no native lease', () => {
   expect(log.past('e').at(-1)).toBe('http:1 > native: resigned');
 });
 
-test.each(['etcd-enable', 'lease-release'])('%s needs feature level 6', (type) => {
-  expect(codeOf(new TestLog({ featureLevel: 5 }).run({ type }))).toBe('FEATURE_UNAVAILABLE');
-});
-
 test('the work of one request is bounded by value bytes and by undone events', () => {
   const { log, changes, read, write } = filled();
   log.put('a', 'x'.repeat(2 ** 17));
@@ -248,7 +244,7 @@ test('first and last keys are found in more keys than may be sorted', () => {
 });
 
 test.each([
-  [7, ['INVALID_ARGUMENT', 'FEATURE_UNAVAILABLE', 'FEATURE_UNAVAILABLE', 'LIMIT_EXCEEDED']],
+  [7, ['INVALID_ARGUMENT', 'etcd-result', 'etcd-result', 'LIMIT_EXCEEDED']],
   [8, ['lease-grant', 'etcd-result', 'etcd-result', 'etcd-result']],
 ])('the limits of etcd calls at level %i', (level, expected) => {
   const { log, write } = filled({}, level);

@@ -45,14 +45,6 @@ test.each([199, 0, -1, 250.5, Number.NaN, TTL_MS, TTL_MS + 1])(
   },
 );
 
-test('a grace period requires its feature level', () => {
-  const command = { type: 'lease-grant', lease: lease('l'), ttlMs: TTL_MS } as const;
-  const { coordinator } = new TestLog({ featureLevel: 2 });
-  expect(coordinator.unavailable(command)).toBeUndefined();
-  const refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
-  expect(coordinator.unavailable({ ...command, graceMs: GRACE_MS })).toEqual(refusal);
-});
-
 describe('once the connection of its last renewal is closed, a lease with a grace period', () => {
   test('ends after the grace period, and the next candidate is granted in the same entry', () => {
     const log = led();
@@ -162,7 +154,7 @@ describe('apply reports to the leader', () => {
   });
 });
 
-test('a lease without a grace period keeps its older snapshot format', () => {
+test('a lease without a grace period has no field for it in a snapshot', () => {
   const log = new TestLog({ featureLevel: 3 });
   log.grantLease('l');
   const snapshot = log.coordinator.snapshot();

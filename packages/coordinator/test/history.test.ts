@@ -163,7 +163,7 @@ describe('history keeps', () => {
     expect(log.past('e')[0]).toBe('- > p1: campaigned');
   });
 
-  test('nothing below feature level 3, whose members could not read it', () => {
+  test('nothing for entries below feature level 3', () => {
     const log = log3({ featureLevel: 2 });
     reign(log, 'e', 'p');
     log.put('k', 'v', { guards: [{ election: 'e', token: token(1n) }] });

@@ -209,22 +209,3 @@ describe('a pause', () => {
     expect(codeOf(log.pause('e'))).toBe('intervention');
   });
 });
-
-test('below feature level 3, both the leader and apply refuse operator commands', () => {
-  const log = heldElection({ featureLevel: 2 });
-  const refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
-  const pause = { type: 'election-pause', election: 'e', reason: '' } as const;
-  expect(log.coordinator.unavailable(pause)).toEqual(refusal);
-  expect(log.coordinator.unavailable({ type: 'session-touch' })).toBeUndefined();
-  for (const intervene of [
-    () => log.evict('e', 1001n),
-    () => log.transfer('e', 'b'),
-    () => log.pause('e'),
-    () => log.resume('e'),
-  ]) {
-    expect(refusalOf(intervene())).toEqual(refusal);
-  }
-  log.system({ type: 'raise-feature-level', level: 3 });
-  expect(log.coordinator.unavailable(pause)).toBeUndefined();
-  expect(log.pause('e')).toMatchObject({ waitMs: 6000 });
-});

@@ -70,11 +70,10 @@ describe('a holder that reclaims its grant', () => {
     expect(log.holders('e')).toEqual(['a']);
   });
 
-  test('needs an exclusive grant and the feature level', () => {
+  test('needs an exclusive grant', () => {
     const log = new TestLog({ featureLevel: 3 });
     for (const id of ['a', 'a2']) log.grantLease(id, 10_000, 'a');
     log.campaign('e', 'a', 'a', 'a', { shared: true });
     expect(codeOf(reclaim(log))).toBe('NOT_EXCLUSIVE');
-    expect(codeOf(reclaim(new TestLog({ featureLevel: 2 })))).toBe('FEATURE_UNAVAILABLE');
   });
 });

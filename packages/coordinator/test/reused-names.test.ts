@@ -69,7 +69,7 @@ test.each([
   { type: 'semaphore-configure', election: 'e', permits: 2 },
   { ...campaign, shared: true, permits: 2 },
   { ...campaign, type: 'acquire', ttlMs: 5_000, shared: true, permits: 2 },
-])('$type with a field of level 9 is unavailable below it', (command) => {
+])('the leader refuses $type below level 9', (command) => {
   const at = (featureLevel: number) =>
     new TestLog({ featureLevel }).coordinator.unavailable(command);
   expect([at(8)?.code, at(9)]).toEqual(['FEATURE_UNAVAILABLE', undefined]);

@@ -354,16 +354,3 @@ describe('settings of an election', () => {
     expect(refusalOf(log.configure('f', { permits: 1 }))).toMatchObject({ what: 'electionsMax' });
   });
 });
-
-test('below feature level 3, both the leader and apply refuse these features', () => {
-  const log = withLeases(['a'], { featureLevel: 2 });
-  const refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
-  expect(refusalOf(log.configure('e', { permits: 1 }))).toEqual(refusal);
-  expect(refusalOf(log.campaign('e', 'a', 'a', 'a', SHARED))).toEqual(refusal);
-  expect(refusalOf(log.campaign('e', 'a', 'a', 'a', { priority: 1 }))).toEqual(refusal);
-  const asked = { type: 'election-configure', election: 'e', permits: 1 } as const;
-  expect(log.coordinator.unavailable({ ...asked, lockDelayMs: undefined })).toEqual(refusal);
-  expect(log.show('e')).toBeUndefined();
-  log.campaign('e', 'a', 'a', 'a');
-  expect(log.holder('e')).toBe('a');
-});

@@ -62,7 +62,7 @@ export interface TestOptions {
   /** If false, the log does not start with an `initialize` command. */
   readonly initialize?: boolean;
   readonly featureLevelMax?: number;
-  /** The initial feature level (state machine version). Default: 1, as in a new cluster. */
+  /** The initial feature level (state machine version). Default: 1. */
   readonly featureLevel?: number;
 }
 

@@ -1,4 +1,4 @@
-import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
+import { Coordinator } from '@raftd/coordinator';
 import { commandCodec, snapshotCodec } from '@raftd/protocol';
 import { CoordinatorObserver } from '../src/metrics/coordinator-observer.js';
 import { Instruments } from '../src/metrics/instruments.js';
@@ -35,7 +35,6 @@ export function observed() {
     return Number(new RegExp(`^raftd_${name} (.+)`, 'm').exec(text)?.[1]);
   };
   advance(0);
-  apply(machine.raiseFeatureLevel(FEATURE_LEVEL));
   const query = {
     state: machine.state,
     unloggedMs: 0,

@@ -15,11 +15,8 @@ const FIELDS = [
   { requestId: 3, place: undefined, atClose: true },
 ];
 
-test.each([
-  [8, FIELDS],
-  [7, FIELDS.slice(0, 1)],
-])('only a node that can wait for the close gets such commands: version %i', (version, sent) => {
+test('a command keeps its place and whether it waits for the close', () => {
   const requests = FIELDS.map((fields) => ({ type: 'command', payload, ...fields }));
-  const bytes = encodeClientFrame({ type: 'requests', requests }, version);
-  expect(decodeClientFrame(bytes, DEFAULT_WIRE_LIMITS, version).value.requests).toMatchObject(sent);
+  const bytes = encodeClientFrame({ type: 'requests', requests });
+  expect(decodeClientFrame(bytes, DEFAULT_WIRE_LIMITS).value.requests).toMatchObject(FIELDS);
 });

@@ -111,10 +111,6 @@ export const peerFrame = as<PeerFrame>(
     variant('peer-report', {
       freeBytes: natural,
       checked: option(check),
-    }),
-    variant('peer-report', {
-      freeBytes: natural,
-      checked: option(check),
       health: fc.record({ writingMs: natural, receivingFrom: few(name), healthy: few(name) }),
     }),
     variant('snapshot-request', {

@@ -1,6 +1,6 @@
 // Checks the keys that each command really changes, whatever it declares in `fencing.ts`.
 
-import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
+import { Coordinator } from '@raftd/coordinator';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commandCodec, decodeCommand, DEFAULT_WIRE_LIMITS, snapshotCodec } from '../src/index.js';
@@ -29,7 +29,6 @@ function newMachine() {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   const apply = (payload) => machine.apply(machine.appliedIndex + 1, 0, payload);
   apply(machine.due(0, Date.UTC(2027, 0))[0]);
-  apply(machine.raiseFeatureLevel(FEATURE_LEVEL));
   return (command) => {
     const sequence = machine.appliedIndex;
     const stamp = { session: 's', openedAtMs: 0, sequence, mark: sequence };

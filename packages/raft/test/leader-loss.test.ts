@@ -72,7 +72,7 @@ test('a report never shortens a lease promise', () => {
   expect(cluster.node('a').raft.leaseReadIndex(cluster.nowMs)).toBeUndefined();
 });
 
-test('with a voter of an older release, which gets no report, the normal timeout applies', () => {
+test('with a voter that gets no report, the normal timeout applies', () => {
   const { cluster, report, successors } = led('abc');
   cluster.stop('a');
   report('b');

@@ -17,7 +17,6 @@ let sequence: number;
 beforeEach(() => {
   time = new Scheduler(1_000);
   const cluster = new TestCluster(time, 3, {
-    featureLevel: 3,
     limits: { ...DEFAULT_SERVER_LIMITS, proposalTimeoutMs: 100_000 },
   });
   leader = cluster.start();
@@ -75,7 +74,7 @@ test('with a full queue, writes are refused but renewals and releases pass (K-01
 });
 
 test('a command above the feature level is rejected and not logged', () => {
-  leader.machine.unavailable = () => ({ code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 });
+  leader.machine.unavailable = () => ({ code: 'FEATURE_UNAVAILABLE', required: 10, level: 9 });
   time.advance(20);
   const { length } = leader.disk.entries;
   const pause = { type: 'election-pause', election: 'e', reason: '' } as const;

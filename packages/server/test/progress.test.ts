@@ -12,7 +12,7 @@ let client: TestClient;
 
 beforeEach(() => {
   time = new Scheduler(1_000);
-  cluster = new TestCluster(time, 3, { featureLevel: 2 });
+  cluster = new TestCluster(time, 3);
   leader = cluster.start();
   others = cluster.others(leader) as [TestNode, TestNode];
   time.advance(4_000);
@@ -201,19 +201,6 @@ test.each([
   writeFor(20_000, () => (hasProblem ||= [leader, ...others].flatMap(problemsOf).length > 0));
   expect(hasProblem).toBe(isStall);
   expectSameLeader();
-});
-
-test('a leader stays if its followers are too old to say that they are only slow', () => {
-  for (const { peers } of others) {
-    const report = peers.report.bind(peers);
-    peers.report = ({ type, freeBytes, checked }) => report({ type, freeBytes, checked });
-  }
-  time.advance(2_000);
-  blockEntries(others);
-  client.put('a', stamp(1));
-  time.advance(20_000);
-  expectSameLeader();
-  expect(problemsOf(leader)).toEqual([`no_progress ${leader.id}`]);
 });
 
 test.each([250, 1_500, 1_700, 3_000, 7_000])(

@@ -1,4 +1,3 @@
-import { FEATURE_LEVEL } from '@raftd/coordinator';
 import { type ClientCommand, commandCodec, type LeaseId, type Query } from '@raftd/protocol';
 import { Scheduler } from '@raftd/testing/internal';
 import { describe, expect, test } from 'vitest';
@@ -18,7 +17,7 @@ let sequence: number;
 /** Starts a cluster whose leader has led for some seconds. */
 function start(overrides: Overrides = {}): void {
   time = new Scheduler(1_000);
-  cluster = new TestCluster(time, 3, { featureLevel: FEATURE_LEVEL, ...overrides });
+  cluster = new TestCluster(time, 3, overrides);
   leader = cluster.start();
   time.advance(3_000);
   client = cluster.client(leader);

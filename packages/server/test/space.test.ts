@@ -124,16 +124,6 @@ test('a handover that fails is repeated ever more rarely, until it succeeds', ()
   expect(leader.server.status()).toMatchObject({ role: 'follower', term: 2 });
 });
 
-test('a leader does not hand over to a release that would refuse all writes', () => {
-  for (const { peers } of cluster.others(leader)) {
-    const report = peers.report.bind(peers);
-    peers.report = ({ type, freeBytes, checked }) => report({ type, freeBytes, checked });
-  }
-  leader.disk.free = 100 * MIB;
-  time.advance(30_000);
-  expect([transfers(), refusalOf(put)]).toEqual([[], undefined]);
-});
-
 test.each([
   ['stops', () => leader.server.stop(() => undefined)],
   ['is asked to', () => client.send({ type: 'transfer', to: undefined })],

@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { FEATURE_LEVEL } from '@raftd/coordinator';
 import type { ErrorBody, MemberAddress, PeerHello } from '@raftd/protocol';
 import { type NodeId, Raft, type RaftLimits } from '@raftd/raft';
 import {
@@ -40,6 +41,8 @@ export interface TestNode {
 /** Option overrides for one node or all nodes. */
 export interface Overrides extends Partial<ServerOptions> {
   readonly raftLimits?: Partial<RaftLimits>;
+  /** Makes the node start and serve a cluster at this feature level, as an old release did. */
+  readonly firstLevel?: number;
 }
 
 /** An in-process cluster with a fake network, fake disks and virtual time. */
@@ -106,7 +109,7 @@ export class TestCluster {
     const process = new VirtualProcess(this.#time);
     const peers = this.#listen(ownAddress(options), process, () => server);
     const clock: TestNode['clock'] = {};
-    const machine = new TestMachine();
+    const machine = new TestMachine(options.featureLevel, options.firstLevel);
     const faults: Error[] = [];
     const logged: TestNode['logged'] = [];
     const keep = (fields: object): void => void logged.push({ ...fields });
@@ -231,7 +234,7 @@ export class TestCluster {
       reads: 'quorum',
       heartbeatMs: 50,
       electionTimeoutMs: 300,
-      featureLevel: 1,
+      featureLevel: FEATURE_LEVEL,
       version: '0.0.0',
       hash: (text) => `hash(${text})`,
       limits: DEFAULT_SERVER_LIMITS,

@@ -16,10 +16,24 @@ export class TestMachine extends Coordinator {
   /** The applied entries, in order. */
   readonly applied: { index: number; clusterTimeMs: number; empty: boolean }[] = [];
 
-  constructor() {
+  readonly #firstLevel: number | undefined;
+
+  constructor(featureLevelMax?: number, firstLevel?: number) {
     // Test clients never confirm their replies.
     const settings = { ...DEFAULT_SETTINGS, sessionWindow: 1e6, sessionReplyBytesMax: 1e9 };
-    super({ codec: commandCodec, snapshotCodec, settings, partBytesMax: 1 });
+    super({ codec: commandCodec, snapshotCodec, settings, partBytesMax: 1, featureLevelMax });
+    this.#firstLevel = firstLevel;
+  }
+
+  override get featureLevelMin(): number {
+    return this.#firstLevel ?? super.featureLevelMin;
+  }
+
+  override due(...times: Parameters<Coordinator['due']>) {
+    const due = super.due(...times);
+    if (this.initialized || this.#firstLevel === undefined) return due;
+    const { command } = commandCodec.decode(due[0]);
+    return [commandCodec.encode({ command: { ...command, featureLevel: this.#firstLevel } })];
   }
 
   override apply(index: number, clusterTimeMs: number, payload: Uint8Array) {

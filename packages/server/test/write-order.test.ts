@@ -10,7 +10,7 @@ let leader: TestNode;
 
 beforeEach(() => {
   time = new Scheduler(1_000);
-  cluster = new TestCluster(time, 3, { featureLevel: 7 });
+  cluster = new TestCluster(time, 3);
   leader = cluster.start();
   time.advance(100);
 });

@@ -26,7 +26,7 @@ export const RUN_HEADER = 'raftd-run';
 
 /** The process at the other end of a peer connection. */
 export interface PeerProcess {
-  /** The random id of that process. Undefined for a release before 0.4.0. */
+  /** The random id of that process. Undefined if a proxy has removed `RUN_HEADER`. */
   readonly run: string | undefined;
   /** Whether the peer opened the connection. */
   readonly isInbound: boolean;

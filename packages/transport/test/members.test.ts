@@ -91,7 +91,8 @@ test('a report reaches all peers that are connected', async () => {
   const network = startNetwork(self, n2, nodes[0].address);
   network.setPeers(nodes.map(({ peer, address }) => ({ id: peer.id, address })));
   for (let lanes = 0; lanes < 4; lanes += 1) await self.hellos.next();
-  const report = { type: 'peer-report', freeBytes: 7, checked: undefined } as const;
+  const health = { writingMs: 0, receivingFrom: [], healthy: [] };
+  const report = { type: 'peer-report', freeBytes: 7, checked: undefined, health } as const;
   network.report(report);
   for (const { peer } of nodes) expect(await peer.reports.next()).toEqual({ from: n1, report });
 });

@@ -9,7 +9,7 @@ import {
   type PeerReport,
   type Reply,
   type SnapshotRequest,
-  SUBPROTOCOLS,
+  SUBPROTOCOL,
   type WatchEndedFrame,
   type Welcome,
 } from '@raftd/protocol';
@@ -313,7 +313,7 @@ export interface RawEnd {
 export async function rawSocket(
   address: string,
   path: string,
-  subprotocols = SUBPROTOCOLS,
+  subprotocols = [SUBPROTOCOL],
 ): Promise<{
   readonly socket: WebSocket;
   readonly frames: Arrivals<Uint8Array>;

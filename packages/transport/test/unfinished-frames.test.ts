@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { get } from 'node:http';
 import type { Socket } from 'node:net';
-import { SUBPROTOCOLS } from '@raftd/protocol';
+import { SUBPROTOCOL } from '@raftd/protocol';
 import { expect, onTestFinished, test } from 'vitest';
 import { Arrivals, dialNode, n1, type Node, settings, startNode } from './support.js';
 
@@ -20,7 +20,7 @@ async function upgrade({ port }: Node, path: string): Promise<Socket> {
       upgrade: 'websocket',
       'sec-websocket-version': '13',
       'sec-websocket-key': Buffer.alloc(16).toString('base64'),
-      'sec-websocket-protocol': SUBPROTOCOLS.join(','),
+      'sec-websocket-protocol': SUBPROTOCOL,
     },
   });
   const [, socket] = (await once(request, 'upgrade')) as [unknown, Socket];

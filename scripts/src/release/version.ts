@@ -1,6 +1,7 @@
 /** The files that name the current version, each with the text that precedes it there. */
 const PLACES: readonly (readonly [file: RegExp, before: RegExp])[] = [
   [/(^|\/)package\.json$/, /^ {2}"version": "$/],
+  [/\/wire\/versions\.ts$/, /^export const RELEASE = '$/],
   [/\/Chart\.yaml$/, /^(version|appVersion): $/],
   // Tarballs, image tags, and the nodes in the output of `raftctl doctor`.
   [/(?<!CHANGELOG)\.(md|yaml)$/, /\b(raftd-|raftd-client-|raftd:|n\d )$/],

@@ -31,11 +31,8 @@ const SETTINGS = {
   txnReplyBytesMax: 400,
 };
 
-/**
- * The last feature level (version of the state machine's behavior) that lacks the commands of the
- * etcd API.
- */
-const LEVEL_BEFORE = 5;
+/** The first feature level with the commands of the etcd API. Stored logs have such entries. */
+const LEVEL_BEFORE = 6;
 
 /** The number of past revisions that a node can read. */
 const HISTORY = 6;
@@ -94,7 +91,6 @@ class EtcdChecker {
   readonly #changes: Changes[] = [];
   readonly #applied = new Set<number>();
   #checked = 0;
-  #isUpgraded = false;
 
   checkEntries(entries: readonly MachineEntry[]): void {
     for (const entry of entries.slice(this.#checked)) this.#checkEntry(entry);
@@ -107,18 +103,12 @@ class EtcdChecker {
       this.#changes.push(changes);
       this.#model.apply(changes);
     }
-    this.#isUpgraded ||= logged?.command.type === 'raise-feature-level';
     if (logged?.stamp === undefined || this.#applied.has(logged.stamp.sequence)) return;
     this.#applied.add(logged.stamp.sequence);
     const { command } = logged;
     if (!/^etcd-|^lease-release/.test(command.type)) return;
     const outcome = result.type === 'refused' ? result.refusal.code : 'ok';
     this.seen.add(`${command.type} ${outcome}`);
-    expectSame(
-      `the availability of entry ${index}`,
-      outcome !== 'FEATURE_UNAVAILABLE',
-      this.#isUpgraded,
-    );
     if (command.type !== 'etcd-txn' || outcome !== 'ok') return;
     const keys = this.#model.keysAt(before + 1);
     expectSame(`entry ${index}`, { result, keys }, this.#model.run(command.txn, before));

@@ -65,7 +65,7 @@ const PAUSES_MS: readonly Weighted<number>[] = [
   [0.3, DAY_MS],
 ];
 
-/** At lower feature levels, newer commands must be rejected. */
+/** Stored logs have entries of the lower feature levels. */
 const LEVELS: readonly Weighted<number>[] = [
   [1, 1],
   [5, FEATURE_LEVEL],

@@ -11,7 +11,7 @@ import {
   DEFAULT_WIRE_LIMITS,
   decodePeerFrame,
   encodePeerFrame,
-  SUBPROTOCOLS,
+  SUBPROTOCOL,
 } from '@raftd/protocol';
 import { startCluster } from '@raftd/scripts';
 import { readPems } from '@raftd/transport';
@@ -108,7 +108,7 @@ test('unusable files and options are named without quoting a key', async () => {
   expect(statSync(key).mode & 0o077).toBe(0);
 });
 
-const peerSocket = (tls) => new WebSocket(`${cluster.endpoints}/peer`, SUBPROTOCOLS, readPems(tls));
+const peerSocket = (tls) => new WebSocket(`${cluster.endpoints}/peer`, SUBPROTOCOL, readPems(tls));
 
 test.each([undefined, 'admin', 'client', 'other', 'expired', 'self-signed'])(
   'the certificate %s does not open /peer',

@@ -3,7 +3,7 @@ import {
   encodeClientFrame,
   encodePeerFrame,
   type PeerHello,
-  SUBPROTOCOLS,
+  SUBPROTOCOL,
 } from '@raftd/protocol';
 import { base64 } from '../etcd/clients.js';
 import type { Random } from '../random.js';
@@ -182,7 +182,7 @@ function upgrade(path: string): Buffer {
     upgrade: 'websocket',
     'sec-websocket-version': '13',
     'sec-websocket-key': base64('sixteen bytes ok'),
-    'sec-websocket-protocol': SUBPROTOCOLS.join(),
+    'sec-websocket-protocol': SUBPROTOCOL,
   });
 }
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import * as http2 from 'node:http2';
-import { SUBPROTOCOLS } from '@raftd/protocol';
+import { SUBPROTOCOL } from '@raftd/protocol';
 import { startCluster } from '@raftd/scripts';
 import { loadCertificates, readPems } from '@raftd/transport';
 import { base64, JsonClient } from '../etcd/clients.js';
@@ -58,7 +58,7 @@ const upgrade = httpHead('GET /client', {
   upgrade: 'websocket',
   'sec-websocket-version': '13',
   'sec-websocket-key': base64('sixteen bytes ok'),
-  'sec-websocket-protocol': SUBPROTOCOLS.join(),
+  'sec-websocket-protocol': SUBPROTOCOL,
 });
 
 const INPUTS: Readonly<Record<string, () => Promise<unknown>>> = {

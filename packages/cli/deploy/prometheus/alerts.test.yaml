@@ -209,9 +209,7 @@ tests:
               runbook_url: docs/runbook.md#raftddisknearlyfull
   - interval: 1m
     input_series:
-      - series: 'raftd_certificate_expiry_time_seconds{job="raftd",instance="a"}'
-        values: 2593260x41
-      - series: 'raftd_certificate_expiry_time_seconds{job="raftd",instance="b"}'
+      - series: 'raftd_certificate_warning_time_seconds{job="raftd",instance="a"}'
         values: 86400x41
       - series: 'raftd_certificate_warning_time_seconds{job="raftd",instance="b"}'
         values: 1260x41
@@ -220,10 +218,6 @@ tests:
       - alertname: RaftdCertificateExpiring
         eval_time: 40m
         exp_alerts:
-          - exp_labels: { severity: warning, job: raftd, instance: a }
-            exp_annotations:
-              summary: The certificate of a expires soon.
-              runbook_url: docs/runbook.md#raftdcertificateexpiring
           - exp_labels: { severity: warning, job: raftd, instance: b }
             exp_annotations:
               summary: The certificate of b expires soon.

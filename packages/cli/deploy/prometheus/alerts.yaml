@@ -117,10 +117,7 @@ groups:
           summary: "{{ $labels.instance }} is running out of disk space."
           runbook_url: docs/runbook.md#raftddisknearlyfull
       - alert: RaftdCertificateExpiring
-        # Older nodes report only the expiry time.
-        expr: >-
-          (raftd_certificate_warning_time_seconds or raftd_certificate_expiry_time_seconds - 30 * 86400)
-          < time()
+        expr: raftd_certificate_warning_time_seconds < time()
         for: 5m
         labels: { severity: warning }
         annotations:

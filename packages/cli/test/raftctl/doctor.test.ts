@@ -10,7 +10,8 @@ function examined(id: string, { node = {}, probe = {}, status = {}, peerFailures
   const quota = { quotaUsedBytes: 1, quotaBytes: 100 };
   const healthy = { id, ready: true, fsync: FAST, eventLoopDelay: FAST, electionTimeoutMs: 300 };
   const secure = { certificateExpiryMs: 90 * DAY_MS, tlsMode: 'required', authEnabled: true };
-  const document = { ...healthy, ...secure, freeBytes: 1e10, ...status };
+  const quiet = { problems: [], conflicts: [], settingWarnings: [] };
+  const document = { ...healthy, ...secure, ...quiet, freeBytes: 1e10, ...status };
   return {
     node: { reachable: true, id, address: 'db:1', role: 'leader', version: '1', ...quota, ...node },
     probe: { type: 'status', offsetMs: 0, roundTripMs: 2, status: document, ...probe },

@@ -6,7 +6,6 @@ test.each([
   ['leader', 0.6, ['warning']],
   ['leader', 1.1, ['failed']],
   ['follower', 1.1, ['warning']],
-  ['leader', undefined, []],
 ])('a %s with a lease load of %s is reported as %j', (role, renewalLoadRatio, results) => {
   const probe = { type: 'status', status: { role, renewalLoadRatio } };
   const findings = leaseLoadFindings([{ node: { id: 'n1' }, probe }]);

@@ -23,7 +23,7 @@ export interface LeaseOptions extends CallOptions, HealthOptions {
   readonly graceMs?: number | undefined;
   /**
    * The lease id. Once the lease has ended, the id can be used again, and this handle does not
-   * affect the new lease (from feature level 9). Default: a random id.
+   * affect the new lease. Default: a random id.
    */
   readonly id?: string | undefined;
 }

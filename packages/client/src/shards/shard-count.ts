@@ -76,21 +76,11 @@ export class ShardCount {
     return true;
   }
 
-  /** Warns that an older worker does not fence the holders of shards of an earlier count. */
-  warnOfOlderWorker(): void {
-    const name = this.#name;
-    const message =
-      `the count of shards ${JSON.stringify(name)} has changed to ${this.#count}, and a worker ` +
-      'of an older release does not fence the earlier holders; make sure that every process ' +
-      'with an earlier count has exited, and upgrade all workers before the next change';
-    unfenced.emit(this.#host.ports.log, name, { event: 'shard_count_unfenced', name }, message);
-  }
-
   /** Stores this worker's count, if the key is unchanged and the worker is still a member. */
   async #record(stored: KeyValue | undefined, signal: AbortSignal): Promise<void> {
     const [key, count] = [this.#key, this.#count];
     const last = stored?.json<CountRecord>();
-    // Older workers record no count, but their elections stay for a while.
+    // Releases before 0.5.0 stored no count, but their elections stay for a while.
     const seen = Math.max(-1, ...(await this.#listShards(signal)).keys()) + 1;
     const hasChanged = last !== undefined || (seen > 0 && seen !== count);
     const earlier = hasChanged ? Math.max(seen, last?.count ?? 0, last?.earlier ?? 0) : 0;
@@ -108,12 +98,21 @@ export class ShardCount {
       },
       { signal },
     );
-    if (succeeded && hasChanged && token === undefined) this.warnOfOlderWorker();
+    if (succeeded && hasChanged && token === undefined) this.#warnUnfenced();
+  }
+
+  #warnUnfenced(): void {
+    const name = this.#name;
+    const message =
+      `the count of shards ${JSON.stringify(name)} has changed to ${this.#count} while a shard ` +
+      'had a holder, so the earlier holders are not fenced; make sure that every process with ' +
+      'an earlier count has exited';
+    unfenced.emit(this.#host.ports.log, name, { event: 'shard_count_unfenced', name }, message);
   }
 
   /**
    * Takes the fencing token for a change of the count. Returns undefined if a shard has a holder
-   * with a lower token, which is a worker of an older version that would be fenced.
+   * with a lower token, which the change would fence although it holds its grant.
    */
   async #takeToken(signal: AbortSignal): Promise<string | undefined> {
     const lock = this.#host.client.lock(this.#lock);

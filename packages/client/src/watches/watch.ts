@@ -82,7 +82,6 @@ export function watch(
   const target = { type: 'range', ...toScope(scope) } as const;
   const { only, previous = false } = options;
   const fromRevision = options.fromRevision as Revision | undefined;
-  // Send no view if neither option is set, so that older nodes accept the request.
   const view = only === undefined && !previous ? undefined : { only, previous };
   const progress = 'progress' in options && options.progress;
   return new Subscription<WatchEvent | WatchProgress>(core, options, (sink) => {

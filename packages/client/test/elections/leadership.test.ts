@@ -244,8 +244,8 @@ describe('a leadership', () => {
 
   it('ends when a renewal built before its grant was known finds it ending', async () => {
     // Only a lease with a command of its own is renewed before the campaign is answered.
-    cluster = new FakeCluster(world, 3, 7);
-    client = await cluster.connect({ to: [1] });
+    const leasing = watchOutcome(client.lease({ ttlMs: 4_000 }));
+    await world.advance(10);
     const late: (() => void)[] = [];
     cluster.node(1).script = (request, usual, connection) => {
       const body = usual();
@@ -254,7 +254,7 @@ describe('a leadership', () => {
       late.push(() => connection.reply(request.requestId, body));
       return undefined;
     };
-    const waiting = watchOutcome(client.election('e').campaign({ candidate: 'b', ttlMs: 4_000 }));
+    const waiting = watchOutcome(client.election('e').campaign({ onLease: valueOf(leasing) }));
     await world.advance(100);
     cluster.state.silently(() => cluster.state.evict('e'));
     await world.advance(1_050);

@@ -10,19 +10,17 @@ let client;
 const lock = (options) => client.lock('x').acquire(options);
 
 describe.each([
-  ['a lock', lock, undefined],
-  ['a lock of an older cluster', lock, 7],
-  ['several locks', (options) => client.locks(['x', 'y']).acquire(options), undefined],
-  ['a permit', (options) => client.semaphore('x', { permits: 1 }).acquire(options), undefined],
+  ['a lock', lock],
+  ['several locks', (options) => client.locks(['x', 'y']).acquire(options)],
+  ['a permit', (options) => client.semaphore('x', { permits: 1 }).acquire(options)],
   [
     'a campaign',
     ({ waitMs, ...options }) => client.election('x').campaign({ ...options, timeoutMs: waitMs }),
-    undefined,
   ],
-])('%s', (_, ask, level) => {
+])('%s', (_, ask) => {
   beforeEach(async () => {
     world = new World();
-    cluster = new FakeCluster(world, 1, level);
+    cluster = new FakeCluster(world, 1);
     client = await cluster.connect();
   });
 
@@ -43,7 +41,7 @@ describe.each([
     expect(valueOf(await askDuringFreeze(options, 2_500)).held).toBe(true);
   });
 
-  test.each([0, 500, 30_000, undefined])('reports a long stall with waitMs %s', async (waitMs) => {
+  test.each([0, 500, 30_000])('reports a long stall with waitMs %s', async (waitMs) => {
     const { code, details } = errorOf(await askDuringFreeze({ waitMs }, 11_000));
     expect(['UNAVAILABLE', 'TIMEOUT']).toContain(code);
     expect(details.reason).toBe('unavailable');

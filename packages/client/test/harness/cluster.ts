@@ -29,9 +29,9 @@ export class FakeCluster {
   /** The member ids. Default: all nodes. */
   memberIds: readonly string[] | undefined;
 
-  constructor(world: World, size = 3, featureLevel?: number) {
+  constructor(world: World, size = 3) {
     this.world = world;
-    this.state = new TestCoordinator(() => world.nowMs, featureLevel);
+    this.state = new TestCoordinator(() => world.nowMs);
     this.nodes = Array.from({ length: size }, (_, index) => new FakeNode(this, index + 1));
     this.leader = this.nodes[0];
   }

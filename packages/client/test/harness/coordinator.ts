@@ -28,12 +28,12 @@ export class TestCoordinator {
   readonly #now: () => number;
   readonly #stamps = new Map<string, Stamp>();
 
-  constructor(now: () => number, featureLevel = FEATURE_LEVEL) {
+  constructor(now: () => number) {
     this.#now = now;
     // `tokenBase` is small so that tokens are easy to assert. The TTL limit is raised because one
     // test needs a TTL above the longest Node.js timer.
     const settings = { ...DEFAULT_SETTINGS, leaseTtlMaxMs: 2 ** 33 };
-    const command = { type: 'initialize', tokenBase: 100n, settings, featureLevel };
+    const command = { type: 'initialize', tokenBase: 100n, settings, featureLevel: FEATURE_LEVEL };
     this.#append(commandCodec.encode({ stamp: undefined, command }));
   }
 

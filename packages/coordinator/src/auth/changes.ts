@@ -1,4 +1,3 @@
-import { levelRefusal } from '../commands/feature-level.js';
 import { invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
 import { AUTH_BYTES_MAX } from '../settings.js';
@@ -24,7 +23,7 @@ export function isAuthName(name: string): boolean {
  * authentication on without an administrator.
  */
 export function onAuthChange(state: State, entry: Entry, change: AuthChange): CommandResult {
-  const changed = levelRefusal(state, change) ?? changeOf(state.auth, entry.user, change);
+  const changed = changeOf(state.auth, entry.user, change);
   if ('code' in changed) return refused(changed);
   const table = new AuthTable({ ...state.auth.record, ...changed });
   if (table.bytes > AUTH_BYTES_MAX) {

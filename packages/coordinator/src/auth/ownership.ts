@@ -1,7 +1,7 @@
 import type { Guard } from '../commands/commands.js';
 import type { Refusal } from '../commands/results.js';
 import { isEtcdLease } from '../etcd/lease-ids.js';
-import { DISOWN_FROM_LEVEL, ETCD_LEASE_KEYS_FROM_LEVEL } from '../settings.js';
+import { DISOWN_FROM_LEVEL, ETCD_LEASE_KEYS_FROM_LEVEL } from '../replay-levels.js';
 import type { Lease, State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
 import type { Rights } from './rights.js';

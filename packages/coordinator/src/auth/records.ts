@@ -89,14 +89,6 @@ export interface AuthChange {
   readonly secret: Secret | undefined;
 }
 
-/** Whether the change has an action, a key range or an access that feature level 8 added. */
-export function needsLevel8({ action, permissions }: AuthChange): boolean {
-  return (
-    ['auth-enable-root', 'role-set-keys', 'role-unset-keys'].includes(action) ||
-    permissions.some(({ access, end }) => end !== undefined || access === 'backup')
-  );
-}
-
 /**
  * Why access was denied: the permission that the user lacks, or the kind of object that belongs to
  * another user.

@@ -1,7 +1,7 @@
 import type { ClientCommand, Operation, Query } from '../commands/commands.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
 import { etcdAccesses, etcdOperations } from '../etcd/accesses.js';
-import { ETCD_LIMITS_FROM_LEVEL } from '../etcd/limits.js';
+import { ETCD_LIMITS_FROM_LEVEL } from '../replay-levels.js';
 import type { EtcdTxn } from '../etcd/types.js';
 import { parseCursor } from '../keys/cursors.js';
 import type { State } from '../state/state.js';

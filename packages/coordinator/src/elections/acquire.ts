@@ -1,5 +1,4 @@
 import type { ClientCommand, Stamp } from '../commands/commands.js';
-import { levelRefusal } from '../commands/feature-level.js';
 import { refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
 import { onLeaseGrant, onLeaseRevoke } from '../leases/leases.js';
@@ -36,8 +35,6 @@ export function onRelease(
   stamp: Stamp,
   command: Extract<ClientCommand, { type: 'release' }>,
 ): CommandResult {
-  const unavailable = levelRefusal(state, command);
-  if (unavailable !== undefined) return refused(unavailable);
   const { campaignId, cancels } = command;
   if (cancels?.session === stamp.session && cancels.sequence < stamp.sequence) {
     refuseIfLate(state, settings, cancels, { code: 'CAMPAIGN_WITHDRAWN', campaignId });

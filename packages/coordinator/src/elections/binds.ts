@@ -4,7 +4,6 @@ import type {
   GetOperation,
   Guard,
 } from '../commands/commands.js';
-import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
 import { PREFIXES_PER_ELECTION_MAX } from '../settings.js';
@@ -28,7 +27,6 @@ export function onBind(
 ): CommandResult {
   const { election: name, prefix, bound } = command;
   const refusal =
-    levelRefusal(state, command) ??
     emptyName({ election: name, prefix }) ??
     (bound ? overlapRefusal(state, name, prefix) : undefined);
   if (refusal !== undefined) return refused(refusal);

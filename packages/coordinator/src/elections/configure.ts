@@ -1,8 +1,7 @@
 import type { ClientCommand } from '../commands/commands.js';
-import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
-import { SEMAPHORES_FROM_LEVEL } from '../settings.js';
+import { SEMAPHORES_FROM_LEVEL } from '../replay-levels.js';
 import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
@@ -24,7 +23,6 @@ export function onConfigure(
   const isOperator = command.type === 'election-configure';
   const lockDelayMs = isOperator ? command.lockDelayMs : undefined;
   const refusal =
-    levelRefusal(state, command) ??
     emptyName({ election: name }) ??
     outOfRange('permits', permits ?? 0, Number.MAX_SAFE_INTEGER) ??
     outOfRange('lockDelayMs', lockDelayMs ?? 0, settings.leaseTtlMaxMs);

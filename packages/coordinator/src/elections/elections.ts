@@ -1,16 +1,14 @@
 import { QueueMap } from '@raftd/queues';
 import type { CampaignName, ClientCommand, SystemCommand } from '../commands/commands.js';
-import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
 import type { CampaignState, CommandResult, Refusal } from '../commands/results.js';
 import { endLeaseIfReleased } from '../leases/leases.js';
+import { CROWDED_REMOVAL_FROM_LEVEL, EARLY_REMOVAL_FROM_LEVEL } from '../replay-levels.js';
 import {
   DEFAULT_ELECTION,
-  EARLY_REMOVAL_FROM_LEVEL,
   ELECTION_VACANT_CROWDED_MS,
   ELECTION_VACANT_MS,
   PRIORITY_MAX,
-  SHARING_FROM_LEVEL,
 } from '../settings.js';
 import { type Entry, revisionAfter } from '../state/entry.js';
 import { ownBytes } from '../state/own-bytes.js';
@@ -35,7 +33,6 @@ export function onCampaign(
 ): CommandResult {
   const { election: name, campaignId, priority } = command;
   const refusal =
-    levelRefusal(state, command) ??
     emptyName({ election: name, campaignId }) ??
     outOfRange('priority', priority, PRIORITY_MAX) ??
     outOfRange('permits', command.permits ?? 0, Number.MAX_SAFE_INTEGER);
@@ -310,10 +307,10 @@ export function removeVacant(
 /** How long an election that is not in use (see `isInUse`) is kept before it is removed. */
 export function removedAfterMs({ elections, settings, featureLevel }: State): number {
   const isCrowded = settings !== undefined && elections.size > settings.electionsMax / 2;
-  const isKnown = featureLevel >= SHARING_FROM_LEVEL;
   const isNearlyFull = isCrowded && elections.size > (settings.electionsMax * 3) / 4;
   if (isNearlyFull && featureLevel >= EARLY_REMOVAL_FROM_LEVEL) return 0;
-  return isCrowded && isKnown ? ELECTION_VACANT_CROWDED_MS : ELECTION_VACANT_MS;
+  const isSooner = isCrowded && featureLevel >= CROWDED_REMOVAL_FROM_LEVEL;
+  return isSooner ? ELECTION_VACANT_CROWDED_MS : ELECTION_VACANT_MS;
 }
 
 /** Returns whether the campaign has won, is queued (with its position) or is unknown. */

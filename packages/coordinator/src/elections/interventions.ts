@@ -1,7 +1,6 @@
 import { QueueMap } from '@raftd/queues';
 import { assert } from '../assert.js';
 import type { ClientCommand } from '../commands/commands.js';
-import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
 import { endLeaseIfReleased } from '../leases/leases.js';
@@ -34,7 +33,7 @@ export function onIntervention(
   settings: Settings,
   command: InterventionCommand,
 ): CommandResult {
-  const refusal = levelRefusal(state, command) ?? emptyName({ election: command.election });
+  const refusal = emptyName({ election: command.election });
   if (refusal !== undefined) return refused(refusal);
   switch (command.type) {
     case 'election-evict':

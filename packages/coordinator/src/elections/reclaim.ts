@@ -1,6 +1,5 @@
 import { QueueMap } from '@raftd/queues';
 import type { ClientCommand } from '../commands/commands.js';
-import { levelRefusal } from '../commands/feature-level.js';
 import { emptyName, refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
 import { type Entry, revisionAfter } from '../state/entry.js';
@@ -24,7 +23,7 @@ export function onReclaim(
   command: Extract<ClientCommand, { type: 'reclaim' }>,
 ): CommandResult {
   const { election: name, campaignId, token } = command;
-  const refusal = levelRefusal(state, command) ?? emptyName({ election: name, campaignId });
+  const refusal = emptyName({ election: name, campaignId });
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
   // Refuse the command if its lease is past the expiry time. Otherwise, the election would skip the

@@ -1,4 +1,3 @@
-import { levelRefusal } from '../commands/feature-level.js';
 import { invalidArgument, outOfRange, refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
 import { TOKEN_BASE_LIMIT } from '../elections/tokens.js';
@@ -18,8 +17,6 @@ export function onEtcdCommand(
   settings: Settings,
   command: EtcdCommand,
 ): CommandResult {
-  const unavailable = levelRefusal(state, command);
-  if (unavailable !== undefined) return refused(unavailable);
   if (command.type === 'etcd-txn') return onEtcdTxn(state, entry, settings, command.txn);
   const compacted = state.etcd?.compacted ?? -1;
   if (command.type === 'etcd-enable') return raiseRevisions(state, 1, compacted);

@@ -7,7 +7,7 @@ import { nextRecord, putRefusal } from '../keys/kv.js';
 import { recordBytes } from '../state/sizes.js';
 import type { KeyTable, State } from '../state/state.js';
 import type { KeyRecord, LeaseId, Revision, Settings } from '../types.js';
-import { ETCD_LIMITS_FROM_LEVEL } from './limits.js';
+import { ETCD_LIMITS_FROM_LEVEL } from '../replay-levels.js';
 import { type Pausable, STEP_RECORDS } from './pausable.js';
 import {
   type Budget,

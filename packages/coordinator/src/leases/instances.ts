@@ -1,5 +1,5 @@
 import type { ClientCommand, LeaseTerms } from '../commands/commands.js';
-import { LEASE_INSTANCES_FROM_LEVEL } from '../settings.js';
+import { LEASE_INSTANCES_FROM_LEVEL } from '../replay-levels.js';
 import type { State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
 

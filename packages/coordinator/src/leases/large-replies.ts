@@ -1,6 +1,7 @@
 import type { ClientCommand, Operation } from '../commands/commands.js';
 import type { CommandResult } from '../commands/results.js';
-import { LARGE_REPLIES_FROM_LEVEL, LARGE_REPLY_BYTES } from '../settings.js';
+import { LARGE_REPLIES_FROM_LEVEL } from '../replay-levels.js';
+import { LARGE_REPLY_BYTES } from '../settings.js';
 import { replyBytes } from '../state/sizes.js';
 import { REPLY_NOT_KEPT, type Session, type State } from '../state/state.js';
 

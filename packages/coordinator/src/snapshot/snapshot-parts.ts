@@ -83,10 +83,7 @@ export type SnapshotRecord =
   | {
       readonly type: 'election';
       readonly name: string;
-      /**
-       * The exclusive holder. Unlike a shared holder, it is stored in the election's record, so
-       * that the format stays compatible with older snapshots.
-       */
+      /** The exclusive holder. Unlike a shared holder, it is stored in the election's record. */
       readonly leader: LeaderRecord | undefined;
       readonly ending: GrantEnd | undefined;
       readonly vacantSinceMs: number | undefined;

@@ -25,7 +25,7 @@ export async function archiveUnusableData(
   if (reason === undefined) return;
   log.warn({ event: 'rejoining', reason }, 'the data is unusable; rejoining as a new member');
   const { peers, clusters, starts, left, cluster } = await inspectDirectory(settings.dataDirectory);
-  // Older releases recorded no peers.
+  // `known.json` is missing if it was damaged, and in a directory from before 0.3.0.
   watch.load({ peers: peers.length > 0 ? peers : settings.peers, clusters, starts, left });
   const hasState = clusters.length > 0;
   await withCluster(

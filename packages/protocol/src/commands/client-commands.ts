@@ -94,8 +94,7 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   },
   'lease-grant': {
     count: 2,
-    // An unset `graceMs` is left out of the encoding, so that older nodes can still decode the
-    // command.
+    // An unset `graceMs` is left out of the encoding.
     extra: [1],
     pack: (c) => [c.lease, c.ttlMs, ...(c.graceMs === undefined ? [] : [c.graceMs])],
     read: (f, limits) => ({

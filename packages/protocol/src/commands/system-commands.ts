@@ -163,8 +163,7 @@ const SETTING_NAMES = Object.keys(SETTINGS_ORDER) as readonly NumericSetting[];
 export function packSettings(settings: Settings): readonly unknown[] {
   const numbers = SETTING_NAMES.map((setting) => settings[setting]);
   const { history } = settings;
-  // Omit unset history limits, so that older nodes (below feature level 3), which do not know that
-  // field, can decode the settings.
+  // Unset history limits are left out. The state checksum depends on that.
   return history === undefined ? numbers : [...numbers, [history.perElectionMax, history.bytesMax]];
 }
 

@@ -194,7 +194,9 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
     }
     case 'FEATURE_UNAVAILABLE': {
       const { code, required, level } = refusal;
-      const message = `the request needs feature level ${required}, but the cluster has ${level}`;
+      const message =
+        `the request needs feature level ${required}, but the cluster has ${level}: ` +
+        'upgrade all nodes, and start them without --feature-level';
       return errorBody(code, message, { required, level });
     }
     default:

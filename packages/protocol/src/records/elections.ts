@@ -35,8 +35,7 @@ interface CampaignOptions {
   readonly priority: number;
 }
 
-// Omits default values, so that older nodes (below feature level 3) can decode the campaign.
-
+/** Omits default values. The state checksum depends on that. */
 export function packCampaignOptions({ shared, priority }: CampaignOptions): readonly unknown[] {
   return shared || priority > 0 ? [shared, priority] : [];
 }

@@ -60,10 +60,7 @@ export function readKeyRecord(value: unknown, keep: typeof retain = retain): Key
   };
 }
 
-/**
- * Omits `shared` if false, so that older nodes (below feature level 3), which do not know that
- * field, can decode the record.
- */
+/** Omits `shared` if false. The state checksum depends on that. */
 export function packLeader(leader: LeaderRecord): readonly unknown[] {
   return [
     leader.election,

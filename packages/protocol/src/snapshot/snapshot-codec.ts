@@ -95,8 +95,7 @@ function packHead(head: SnapshotHead): readonly unknown[] {
     head.elections,
     head.fences,
     head.keys,
-    // Omit the number of history records if it is 0, so that older nodes (below feature level 3)
-    // can decode the header.
+    // The number of history records is left out if it is 0. The state checksum depends on that.
     ...(head.handOvers === 0 ? [] : [head.handOvers]),
   ];
 }

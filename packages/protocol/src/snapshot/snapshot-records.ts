@@ -74,7 +74,7 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
     case 'election': {
       const leader = record.leader === undefined ? undefined : packLeader(record.leader);
       const { name, vacantSinceMs, queue } = record;
-      const since3 = packSinceLevel3(record);
+      const since3 = packOptionalFields(record);
       return [tag, name, leader, packEnding(record), vacantSinceMs, queue, ...since3];
     }
     case 'shared-grant':
@@ -206,10 +206,10 @@ function packEnding({ ending }: { readonly ending: Ending }): readonly unknown[]
 }
 
 /**
- * Encodes the election fields that were added from feature level 3 on (see `FEATURE_LEVEL`). Omits
- * trailing fields that have default values, so that older nodes can read the record.
+ * Encodes the optional fields of an election, and omits trailing ones that have default values. The
+ * state checksum depends on that.
  */
-function packSinceLevel3(record: RecordOf<'election'>): readonly unknown[] {
+function packOptionalFields(record: RecordOf<'election'>): readonly unknown[] {
   const { pause, refusedWrites, settings, permitsFrom, delayedSinceMs, sharing } = record;
   const watched = [packPause(pause), refusedWrites];
   const isDelayed = delayedSinceMs !== undefined;

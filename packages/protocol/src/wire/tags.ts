@@ -125,7 +125,7 @@ export const CLIENT_COMMAND: Tags<ClientCommand> = {
 
 /**
  * Precedes the tag of a client command that names lease instances:
- * `[WITH_INSTANCES, [lease, instance, …], tag, …]`. An older node rejects it as an unknown command.
+ * `[WITH_INSTANCES, [lease, instance, …], tag, …]`.
  */
 export const WITH_INSTANCES = 63;
 

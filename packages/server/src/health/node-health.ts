@@ -215,7 +215,7 @@ export class NodeHealth {
     const { reports } = this;
     const counts = (id: NodeId): boolean => id !== this.#self && reports.isHealthy(id) !== false;
     return membership.voters.filter((id) => {
-      const healthy = reports.recent(id)?.health?.healthy.filter(counts) ?? [];
+      const healthy = reports.recent(id)?.health.healthy.filter(counts) ?? [];
       return healthy.includes(id) && isQuorum(membership, healthy);
     });
   }
@@ -292,7 +292,7 @@ export class NodeHealth {
 
   onReport(from: NodeId, report: PeerReport): void {
     this.reports.onReport(from, report);
-    if (report.health?.receivingFrom.includes(this.#self)) this.progress.noteProgress(from);
+    if (report.health.receivingFrom.includes(this.#self)) this.progress.noteProgress(from);
   }
 
   onPeerDown(id: NodeId): void {
@@ -452,7 +452,7 @@ export class NodeHealth {
   }
 
   #writingMsOf(id: NodeId): number {
-    return id === this.#self ? this.#writingMs : (this.reports.recent(id)?.health?.writingMs ?? 0);
+    return id === this.#self ? this.#writingMs : (this.reports.recent(id)?.health.writingMs ?? 0);
   }
 
   #isReachable(id: NodeId): boolean {

@@ -73,7 +73,7 @@ export class PeerReports {
 
   /** Whether the peer says that it can store entries promptly. Undefined if it says nothing. */
   isHealthy(id: NodeId): boolean | undefined {
-    return this.recent(id)?.health?.healthy.includes(id);
+    return this.recent(id)?.health.healthy.includes(id);
   }
 
   /**

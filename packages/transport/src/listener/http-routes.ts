@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { chooseSubprotocol, SUBPROTOCOLS } from '@raftd/protocol';
+import { SUBPROTOCOL } from '@raftd/protocol';
+import { chooseSubprotocol } from '../sockets/versions.js';
 import type { HttpRoute } from './gateway.js';
 
 export function pathOf(request: IncomingMessage): string {
@@ -11,7 +12,6 @@ export function pathOf(request: IncomingMessage): string {
 
 /** The paths of the health probes. */
 export const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
-const SUPPORTED_SUBPROTOCOLS = SUBPROTOCOLS.join(' or ');
 
 /**
  * Whether the path accepts WebSocket upgrades. Any path that ends in `/client` does, because a
@@ -38,10 +38,7 @@ export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefu
   }
   const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
   if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {
-    return {
-      status: 426,
-      text: `a supported WebSocket subprotocol is required: ${SUPPORTED_SUBPROTOCOLS}`,
-    };
+    return { status: 426, text: `the WebSocket subprotocol ${SUBPROTOCOL} is required` };
   }
   return undefined;
 }
@@ -58,9 +55,7 @@ export function answerHttp(
     response.writeHead(status, { ...plain, ...headers }).end(`${body}\n`);
   };
   if (isUpgradePath(path)) {
-    return send(426, `upgrade to WebSocket, subprotocol ${SUPPORTED_SUBPROTOCOLS}`, {
-      upgrade: 'websocket',
-    });
+    return send(426, `upgrade to WebSocket, subprotocol ${SUBPROTOCOL}`, { upgrade: 'websocket' });
   }
   if (notReady === undefined || !PROBES.includes(path)) return send(404, 'not found');
   // As in etcd, `serializable` asks about this process only, not about the cluster.

@@ -2,12 +2,12 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
-  chooseSubprotocol,
   describeError,
   errorBody,
   type ErrorBody,
   type Remote,
   type WireLimits,
+  RELEASE,
 } from '@raftd/protocol';
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
 import { ClientScheduler } from '../clients/client-scheduler.js';
@@ -36,6 +36,7 @@ import {
 import { TLS_REQUIRED_HEADER } from '../tls/problems.js';
 import { LargeReads } from '../sockets/large-reads.js';
 import { UnfinishedFrames } from '../sockets/unfinished-frames.js';
+import { chooseSubprotocol, RELEASE_HEADER, versionRefusal } from '../sockets/versions.js';
 import { NamedCloseSocket, socketLimits } from '../sockets/web-socket.js';
 import { Admission } from './admission.js';
 import { ConnectionLimits } from './connection-limits.js';
@@ -154,6 +155,7 @@ class NodeListener implements Listener {
       handleProtocols: (offered) => chooseSubprotocol([...offered]) ?? false,
     });
     this.#upgrades.on('headers', (headers, request) => {
+      headers.push(`${RELEASE_HEADER}: ${RELEASE}`);
       const { run } = options.peer;
       if (run !== undefined && pathOf(request) === '/peer') headers.push(`${RUN_HEADER}: ${run}`);
     });
@@ -352,7 +354,8 @@ class NodeListener implements Listener {
     });
     const entry: Inbound = { refuse: (error) => inbound.close(error) };
     this.#connections.add(entry);
-    const invalid = this.#checkCertificate(stream);
+    const invalid =
+      versionRefusal(socket.protocol, 'this client') ?? this.#checkCertificate(stream);
     if (invalid !== undefined) inbound.close(invalid);
   }
 
@@ -384,6 +387,8 @@ class NodeListener implements Listener {
       },
     });
     this.#connections.add(inbound);
+    const tooOld = versionRefusal(socket.protocol, `the node at ${stream.remoteAddress}`);
+    if (tooOld !== undefined) inbound.logAndRefuse(tooOld);
   }
 }
 

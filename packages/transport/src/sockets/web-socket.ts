@@ -1,10 +1,11 @@
 import type { ClientRequest } from 'node:http';
-import { errorBody, type ErrorBody, SUBPROTOCOLS } from '@raftd/protocol';
+import { errorBody, type ErrorBody, RELEASE } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from '../peers/resolver.js';
 import { readCertificateSafely } from '../tls/certificate-fields.js';
 import type { TlsDialer } from '../tls/tls-dialer.js';
+import { OFFERED_SUBPROTOCOLS, RELEASE_HEADER } from './versions.js';
 
 /** Options for the `ws` library's client and server. Its published types lack some of them. */
 interface SocketLimits {
@@ -107,10 +108,11 @@ export function dial(
   const secure: object | undefined = tls?.optionsFor(address, node);
   const url = `${secure ? 'wss' : 'ws'}://${address}${path}`;
   if (!URL.canParse(url)) return undefined;
+  const headers = { ...options.headers, [RELEASE_HEADER]: RELEASE };
   // `lookup` is not a `ws` option, but it takes effect because `ws` forwards unknown options to
   // `http.request`.
-  const withLookup = { ...options, ...secure, ...(secure && { finishRequest }), lookup };
-  const socket = new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
+  const withLookup = { ...options, headers, ...secure, ...(secure && { finishRequest }), lookup };
+  const socket = new NamedCloseSocket(url, [...OFFERED_SUBPROTOCOLS], withLookup);
   tls?.observe(address, socket);
   return socket;
 }

@@ -128,17 +128,16 @@ function reclaimAfterSuccessor(seed: number): StormPlan {
 }
 
 /**
- * The cluster runs at a feature level with separate commands for the lease and the campaign. A
- * campaign is delayed on a broken link, and its withdrawal reaches the cluster over another link.
- * The campaign arrives while the disks are still writing the withdrawal.
+ * A campaign on an existing lease is delayed on a broken link, and its withdrawal reaches the
+ * cluster over another link. The campaign arrives while the disks are still writing the withdrawal.
  */
 function campaignAfterWithdrawal(seed: number): StormPlan {
   const random = new RandomStream(seed, 'directed');
   const stall = (atMs: number, extraMs: number): Step[] =>
     [0, 1, 2].map((node) => [atMs, { type: 'stall-disk', node, extraMs }]);
-  return planOf(seed, { upgradeAtMs: 10_000, writeMs: [20, 25] }, [
+  return planOf(seed, { writeMs: [20, 25] }, [
     [2_000, operate(0, { type: 'put', key: 0 })],
-    [3_000, operate(0, { ...LEAD, waitMs: 1_000 })],
+    [3_000, operate(0, { ...LEAD, waitMs: 1_000, onLease: true })],
     [3_010, { type: 'freeze-client', client: 0 }],
     [3_100, { type: 'cut-client', client: 0, node: 'leader' }],
     [3_110, { type: 'thaw-client', client: 0, timersFirst: false }],

@@ -85,11 +85,6 @@ export interface StormProfile {
    * balancer. Default: 0.
    */
   readonly balancedCount?: number;
-  /**
-   * Nodes that start before this time announce feature level 7, so clients use the older commands
-   * until every node has restarted after it. Default: 0.
-   */
-  readonly upgradeAtMs?: number;
   /** The duration of the fault phase, before the liveness phase. */
   readonly stormMs: number;
   /** The enabled fault kinds. */
@@ -390,6 +385,8 @@ export type ClientOperation =
       readonly holdMs: number;
       readonly workEveryMs: number;
       readonly careless: boolean;
+      /** Whether to create a lease first, and campaign on it with a separate command. */
+      readonly onLease?: boolean | undefined;
       readonly waitMs: number | undefined;
       readonly end: 'resign' | 'abandon';
     }

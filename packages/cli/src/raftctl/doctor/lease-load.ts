@@ -7,12 +7,12 @@ const REMEDY = 'Use longer TTLs, share leases with onLease, or give the nodes fa
 
 /**
  * Checks how close lease renewals are to their load limit. Every node is checked, because any may
- * lead next. Nodes of older releases do not report the load and are skipped.
+ * lead next.
  */
 export function leaseLoadFindings(nodes: readonly ProbedNode[]): readonly Finding[] {
   return nodes.flatMap(({ node, probe }): Finding[] => {
-    const ratio = probe.type === 'status' ? probe.status.renewalLoadRatio : undefined;
-    if (probe.type !== 'status' || ratio === undefined) return [];
+    if (probe.type !== 'status') return [];
+    const ratio = probe.status.renewalLoadRatio;
     const refuses = ratio > 1 && probe.status.role === 'leader';
     const result = refuses ? 'failed' : ratio > WARN_RATIO ? 'warning' : 'ok';
     const load = `renewals take ${Math.round(100 * ratio)}% of their limit`;

@@ -2,7 +2,7 @@ import type { StatusDocument } from '@raftd/monitor';
 
 import type { Finding, ProbedNode } from './checks.js';
 
-type Cause = NonNullable<StatusDocument['problems']>[number]['cause'];
+type Cause = StatusDocument['problems'][number]['cause'];
 
 const LIMIT = [
   'limits',
@@ -34,11 +34,7 @@ const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | 
   limit_reached: LIMIT,
 };
 
-const OLD_LEADER = ['does not report', 'Upgrade the leader.'] as const;
-const UNSEEN_LEADER = [
-  'doctor could not see',
-  "Follow the remedies of the leader's other checks, and run doctor again.",
-] as const;
+const UNSEEN_LEADER = "Follow the remedies of the leader's other checks, and run doctor again.";
 
 /** Adds the problems that the nodes report. Each replaces a better result of the same check. */
 export function withProblems(
@@ -46,7 +42,7 @@ export function withProblems(
   examined: readonly ProbedNode[],
 ): readonly Finding[] {
   const statuses = examined.flatMap(({ probe }) => (probe.type === 'status' ? [probe.status] : []));
-  const problems = statuses.flatMap((status) => status.problems ?? []);
+  const problems = statuses.flatMap((status) => status.problems);
   const failures = new Map<string, Finding>();
   for (const { cause, member, message: detail } of problems) {
     const [check, remedy = null] = CHECKS[cause] ?? [];
@@ -54,13 +50,12 @@ export function withProblems(
     if (check !== undefined)
       failures.set(`${cause} ${node}`, { check, node, result: 'failed', detail, remedy });
   }
-  // Having a leader does not prove that entries commit, unless the leader reports problems.
-  const isConfirmed = statuses.some((one) => one.role === 'leader' && one.problems !== undefined);
-  const [why, remedy] = statuses.some(({ role }) => role === 'leader') ? OLD_LEADER : UNSEEN_LEADER;
+  // Having a leader does not prove that entries commit. Only its own problems show that.
+  const isConfirmed = statuses.some(({ role }) => role === 'leader');
   const all = findings.map((one): Finding => {
     if (isConfirmed || one.check !== 'quorum' || one.result !== 'ok') return one;
-    const detail = `${one.detail}, but ${why} whether it commits`;
-    return { ...one, result: 'warning', detail, remedy };
+    const detail = `${one.detail}, but doctor could not see whether it commits`;
+    return { ...one, result: 'warning', detail, remedy: UNSEEN_LEADER };
   });
   for (const failure of failures.values()) {
     const at = all.findIndex(

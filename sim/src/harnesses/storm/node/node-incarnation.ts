@@ -383,7 +383,7 @@ function optionsOf(
     reads: profile.reads,
     heartbeatMs: profile.heartbeatMs,
     electionTimeoutMs: profile.electionTimeoutMs,
-    featureLevel: eventQueue.nowMs < (profile.upgradeAtMs ?? 0) ? 7 : FEATURE_LEVEL,
+    featureLevel: FEATURE_LEVEL,
     version: 'storm',
     hash: clusterHash,
     limits: {

@@ -46,8 +46,7 @@ const FEATURES: Readonly<Record<Drawn, Feature>> = {
   },
   'hold-named': {
     gapMs: 1_500,
-    // Below feature level 9, the cluster cannot tell leases with the same id apart.
-    appliesTo: ({ upgradeAtMs }) => upgradeAtMs === undefined,
+    appliesTo: () => true,
     draw: (rng, count) => ({
       type: 'hold-named',
       lease: rng.whole(0, 1),

@@ -144,6 +144,7 @@ function drawLeading(rng: Rng, type: 'lead' | 'run'): ClientOperation {
     careless: rng.percent(25),
     waitMs: rng.percent(30) ? Math.round(rng.skewed(20, 6_000)) : undefined,
     end: rng.percent(75) ? 'resign' : 'abandon',
+    onLease: rng.percent(25),
   };
 }
 

@@ -102,10 +102,6 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     has('clock-rate') ? drawSkews(new Rng(seed, theme), count) : Array<number>(count).fill(0);
   const balancer = new Rng(seed, 'balancer');
   const spareCount = has('member-change') ? new Rng(seed, 'spares').whole(0, SPARES_MAX) : 0;
-  const upgrade = new Rng(seed, 'upgrade');
-  // Only clusters without spare hosts start at the older feature level, because a spare at that
-  // level could not join after the upgrade.
-  const isOld = spareCount === 0 && upgrade.percent(30);
   const hasQuota = options.features !== false && new Rng(seed, 'quota').percent(QUOTA_PERCENT);
   const hasLoad = options.features !== false && new Rng(seed, 'has-load').percent(LOAD_PERCENT);
   return {
@@ -113,7 +109,6 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     ...(spareCount > 0 && { spareCount }),
     clientCount,
     ...(balancer.percent(25) && { balancedCount: balancer.whole(1, clientCount) }),
-    ...(isOld && { upgradeAtMs: upgrade.whole(1, stormMs) }),
     stormMs,
     faults,
     heartbeatMs: Math.round(electionTimeoutMs / rng.pick([5, 5, 6])),

@@ -23,9 +23,6 @@ import { getNamed, putNamed, recordPut } from './keys.js';
 
 type Of<T extends ClientOperation['type']> = Extract<ClientOperation, { readonly type: T }>;
 
-/**
- * Enables the etcd API. This succeeds only once the cluster has moved past its first feature level.
- */
 async function enableEtcd({ callLog, client }: Worker): Promise<number | undefined> {
   const asked = controlCommand({ type: 'etcd-enable' });
   const { requests } = coreOf(client);

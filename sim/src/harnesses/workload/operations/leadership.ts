@@ -1,4 +1,5 @@
 import {
+  type CampaignOptions,
   type HeldLock,
   type HeldLocks,
   type Leadership,
@@ -26,18 +27,27 @@ const POLICIES: readonly SuspectPolicy[] = [
 
 /** Campaigns, works while leading, then resigns or abandons the leadership. */
 export async function lead(worker: Worker, operation: Lead): Promise<void> {
-  const { ttlMs, graceMs, waitMs } = operation;
+  const { ttlMs, graceMs } = operation;
+  if (operation.onLease !== true) return leadWith(worker, operation, { ttlMs, graceMs });
+  const granted = await worker.callLog.other('lease', () =>
+    worker.client.lease({ ttlMs, graceMs }),
+  );
+  if (!granted.ok) return;
+  await leadWith(worker, operation, { onLease: granted.value });
+  await worker.callLog.other('lease-revoke', () => granted.value.revoke());
+}
+
+async function leadWith(worker: Worker, operation: Lead, lease: CampaignOptions): Promise<void> {
   const election = worker.client.election(electionName(operation.election));
   const stop = new AbortController();
   const { signal } = stop;
   const won = await worker.callLog.other('campaign', () =>
     election.campaign({
       candidate: worker.name,
-      ttlMs,
-      graceMs,
+      ...lease,
       onSuspect: operation.careless ? 'continue-fenced' : drawPolicy(worker),
       metadata: { worker: worker.name },
-      timeoutMs: waitMs,
+      timeoutMs: operation.waitMs,
       signal,
     }),
   );

@@ -1,0 +1,58 @@
+// Reads the marker files of releases up to 0.3.0. No IO.
+//
+// Before 0.3.0, a directory had `begun.json`, but no `known.json`. Release 0.3.0 wrote what any
+// caller claimed, so its token records and rollbacks lack `isProven`, and its starts `address`.
+
+import { afterRecovery, type Peer } from './known-peers.js';
+import { everyRecord, type KnownState } from './recovery-rules.js';
+import { mergeTokenRecords, TOKEN_MARGIN, type TokenRecord } from './token-records.js';
+
+/** The content of `known.json`. */
+export interface StoredKnown extends KnownState {
+  readonly clusters: readonly (TokenRecord & { readonly isProven?: boolean })[];
+}
+
+/** 0.3.0: moves the token records that lack proof to `unproven`. */
+export function withUnprovenRecords(stored: StoredKnown): KnownState {
+  const proven = stored.clusters.filter(({ isProven }) => isProven);
+  const others = stored.clusters.filter(({ isProven }) => !isProven);
+  const unproven = mergeTokenRecords(stored.unproven ?? [], others);
+  return { ...stored, clusters: mergeTokenRecords([], proven), unproven };
+}
+
+/**
+ * 0.3.0: moves a record from `unproven` to `clusters` if it is about `cluster`. If `cluster` began
+ * as a recovery, records with clearly lower tokens count as its predecessors and move too. A record
+ * with higher tokens may come from an unrelated cluster, and stays unproven.
+ */
+export function withOwnRecords(
+  known: KnownState,
+  cluster: string,
+  isRecovery: boolean,
+): KnownState {
+  const { unproven = [] } = known;
+  const own = everyRecord(known).find((one) => one.cluster === cluster)?.token ?? Infinity;
+  const isOwn = (one: TokenRecord): boolean =>
+    one.cluster === cluster || (isRecovery && one.token + TOKEN_MARGIN <= own);
+  const clusters = mergeTokenRecords(known.clusters, unproven.filter(isOwn));
+  return { ...known, clusters, unproven: unproven.filter((one) => !isOwn(one)) };
+}
+
+/** 0.3.0: whether `unfit.json` records a rollback that an unrelated process may have claimed. */
+export function isUnprovenRollback(message: string, isProven = false): boolean {
+  return !isProven && /remembers a start|different copies/.test(message);
+}
+
+/** Before 0.3.0: the token records that the directory's recoveries imply. */
+export function recordsOfRecoveries(
+  recoveries: readonly { cluster: string; tokenBase: string; atMs: number }[],
+): readonly TokenRecord[] {
+  return recoveries.map(({ cluster, tokenBase, atMs }) => {
+    return { cluster, token: Number(tokenBase), revision: 0, atMs };
+  });
+}
+
+/** Before 0.3.0: a recovery recorded no peers, so those of `--peers` count as its former ones. */
+export function withPeersOfRecovery(known: KnownState, listed: readonly Peer[]): KnownState {
+  return { ...known, peers: afterRecovery(known.peers, listed) };
+}

@@ -1,0 +1,27 @@
+import {
+  errorBody,
+  type ErrorBody,
+  REFUSED_SUBPROTOCOLS,
+  RELEASE,
+  SUBPROTOCOL,
+} from '@raftd/protocol';
+
+/**
+ * The header of every upgrade, and of its response, that holds the sender's release. It lets a
+ * later release refuse this one. Releases up to 1.2.0 do not send it.
+ */
+export const RELEASE_HEADER = 'raftd-release';
+
+/** What a dialing side offers. */
+export const OFFERED_SUBPROTOCOLS: readonly string[] = [SUBPROTOCOL, ...REFUSED_SUBPROTOCOLS];
+
+export function chooseSubprotocol(offered: readonly string[]): string | undefined {
+  return OFFERED_SUBPROTOCOLS.find((name) => offered.includes(name));
+}
+
+/** The error for a connection that has negotiated a refused subprotocol with `other`. */
+export function versionRefusal(subprotocol: string, other: string): ErrorBody | undefined {
+  if (!REFUSED_SUBPROTOCOLS.includes(subprotocol)) return undefined;
+  const message = `${other} runs a release before 0.7.0, which does not work with raftd ${RELEASE}: upgrade it`;
+  return errorBody('UNSUPPORTED_VERSION', message, { theirs: subprotocol, ours: SUBPROTOCOL });
+}
