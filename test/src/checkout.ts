@@ -45,22 +45,15 @@ export class Checkout {
     return execute(this.#root, process.execPath, this.bin(name), ...args);
   }
 
-  simulate(...args: readonly string[]): Promise<string> {
-    return execute(this.#root, process.execPath, 'sim/dist/cli/main.js', ...args);
-  }
-
   /** Imports a module as this checkout's scripts/ would. */
   load<Module>(specifier: string): Promise<Module> {
     const path = createRequire(join(this.#root, 'scripts/package.json')).resolve(specifier);
     return import(path) as Promise<Module>;
   }
 
-  /**
-   * Every name that a package exports, and every public member of an exported class. For the
-   * packages that users import, also the members of other types, and the strings of unions.
-   */
+  /** Every name that users can import, with the members of its type or the strings of its union. */
   async exportedNames(): Promise<readonly string[]> {
-    const entries = [...this.#entries()];
+    const entries = [...this.#entries()].filter(([specifier]) => PUBLIC.test(specifier));
     const files = entries.map(([, { types }]) => types);
     const program = ts.createProgram(files, {
       module: ts.ModuleKind.NodeNext,
@@ -73,9 +66,8 @@ export class Checkout {
       const hasMembers = (type.flags & ts.TypeFlags.StructuredType) !== 0;
       return hasMembers ? type.getProperties().map(({ name }) => name) : [];
     };
-    const namesOf = (symbol: ts.Symbol, isPublic: boolean): readonly string[] => {
-      const type = checker.getDeclaredTypeOfSymbol(symbol);
-      const members = isPublic || type.isClass() ? membersOf(type) : [];
+    const namesOf = (symbol: ts.Symbol): readonly string[] => {
+      const members = membersOf(checker.getDeclaredTypeOfSymbol(symbol));
       const visible = members.filter((name) => /^[a-z]/i.test(name));
       return [symbol.name, ...visible.map((name) => `${symbol.name}.${name}`)];
     };
@@ -86,7 +78,7 @@ export class Checkout {
       return [
         ...checker
           .getExportsOfModule(module)
-          .flatMap((symbol) => namesOf(symbol, PUBLIC.test(specifier)))
+          .flatMap(namesOf)
           .map((name) => `${specifier} declares ${name}`),
         ...Object.keys(await this.load<object>(entry.default)).map(
           (name) => `${specifier} exports ${name}`,

@@ -28,7 +28,8 @@ function namesInMetrics(metrics: string): string[] {
   const labels = [...metrics.matchAll(/^(\w+)\{(.*)\}/gm)].flatMap(([, name, text]) =>
     text.match(/\w+(?==")/g).map((label) => `${name} ${label}`),
   );
-  return [...metrics.match(/^# TYPE .*/gm), ...labels];
+  const types = [...metrics.matchAll(/^# TYPE (\w+) (\w+)/gm)];
+  return [...types.map(([, name, type]) => `${type} ${name}`), ...labels];
 }
 
 /** Runs commands against a cluster, and collects the fields of their JSON in `names`. */
