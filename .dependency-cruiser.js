@@ -9,16 +9,17 @@ const LAYERS = {
   raft: { libraries: [] },
   coordinator: { values: ['queues'], libraries: ['sorted-btree'] },
   protocol: { types: ['raft', 'coordinator'], libraries: ['msgpackr'] },
+  jobs: { values: ['protocol'], libraries: ['croner', 'cronstrue'] },
   storage: { types: ['raft'] },
   transport: { values: ['queues', 'protocol'] },
   server: { values: ['queues', 'raft', 'protocol'], libraries: [] },
-  client: { values: ['queues', 'protocol', 'transport'] },
+  client: { values: ['queues', 'protocol', 'jobs', 'transport'] },
   fencing: {},
   gateway: { values: ['coordinator', 'protocol', 'transport', 'client'] },
   dashboard: { libraries: ['preact'] },
   monitor: {
-    types: ['protocol', 'server'],
-    values: ['queues', 'raft', 'coordinator', 'transport', 'dashboard', 'client'],
+    types: ['server'],
+    values: ['queues', 'raft', 'coordinator', 'protocol', 'jobs', 'transport', 'dashboard'],
   },
   testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
   node: {
@@ -26,6 +27,7 @@ const LAYERS = {
       'raft',
       'coordinator',
       'protocol',
+      'jobs',
       'storage',
       'transport',
       'server',
@@ -40,6 +42,7 @@ const LAYERS = {
       'raft',
       'coordinator',
       'protocol',
+      'jobs',
       'storage',
       'transport',
       'server',
@@ -73,9 +76,12 @@ const CLIENT_FOLDERS = [
   'core',
   'api',
 ];
-/** The folders of the client's `jobs`. Each may import only from those before it, types too. */
+/**
+ * The folders of the package `jobs` and of the client's `jobs`. Each may import only from those
+ * before it, types too.
+ */
 const JOB_FOLDERS = ['timing', 'stored', 'operators', 'worker'];
-const CLIENT_ENTRY_POINTS = ['index', 'internal', 'job-records', 'opentelemetry', 'prometheus'];
+const CLIENT_ENTRY_POINTS = ['index', 'internal', 'opentelemetry', 'prometheus'];
 
 const CLIENT = '^packages/client/src/';
 const WORKSPACE = '^(packages/[^/]+|sim|bench|test|scripts)/';
@@ -113,12 +119,12 @@ function clientFolderRule(folder, index) {
 }
 
 function jobFolderRule(folder, index) {
-  const jobs = `${CLIENT}jobs/`;
+  const jobs = '^packages/(?:jobs/src|client/src/jobs)/';
   const allowed = `${jobs}${anyOf(JOB_FOLDERS.slice(0, index + 1))}/`;
   return forbid(
     'job-folder-order',
     { path: `${jobs}${folder}/` },
-    { path: jobs, pathNot: allowed },
+    { path: `${jobs}[^/]+/`, pathNot: allowed },
   );
 }
 
@@ -148,7 +154,7 @@ export default {
     forbid(
       'node-module-in-pure-code',
       {
-        path: '^(packages/(queues|raft|coordinator|protocol)|sim)/src/',
+        path: '^(packages/(queues|raft|coordinator|protocol|jobs)|sim)/src/',
         pathNot: '^sim/src/(cli|mutants)/',
       },
       { dependencyTypes: ['core'] },

@@ -208,6 +208,9 @@ importers:
       '@raftd/gateway':
         specifier: workspace:*
         version: link:../gateway
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../jobs
       '@raftd/monitor':
         specifier: workspace:*
         version: link:../monitor
@@ -253,6 +256,9 @@ importers:
 
   packages/client:
     dependencies:
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../jobs
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -262,12 +268,6 @@ importers:
       '@raftd/transport':
         specifier: workspace:*
         version: link:../transport
-      croner:
-        specifier: 11.2.1
-        version: 11.2.1
-      cronstrue:
-        specifier: ^3.66.0
-        version: 3.66.0
       prom-client:
         specifier: ^15.1.3
         version: 15.1.3
@@ -357,17 +357,29 @@ importers:
         specifier: ^4.6.7
         version: 4.6.7
 
+  packages/jobs:
+    dependencies:
+      '@raftd/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      croner:
+        specifier: 11.2.1
+        version: 11.2.1
+      cronstrue:
+        specifier: ^3.66.0
+        version: 3.66.0
+
   packages/monitor:
     dependencies:
-      '@raftd/client':
-        specifier: workspace:*
-        version: link:../client
       '@raftd/coordinator':
         specifier: workspace:*
         version: link:../coordinator
       '@raftd/dashboard':
         specifier: workspace:*
         version: link:../dashboard
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../jobs
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -398,6 +410,9 @@ importers:
       '@raftd/gateway':
         specifier: workspace:*
         version: link:../gateway
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../jobs
       '@raftd/monitor':
         specifier: workspace:*
         version: link:../monitor
@@ -591,6 +606,9 @@ importers:
       '@raftd/fencing':
         specifier: workspace:*
         version: link:../packages/fencing
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../packages/jobs
       '@raftd/node':
         specifier: workspace:*
         version: link:../packages/node

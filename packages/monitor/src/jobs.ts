@@ -1,3 +1,4 @@
+import type { ByteString, KeyRecord, State } from '@raftd/coordinator';
 import {
   hasStaleSummary,
   HISTORY_SIZE,
@@ -14,8 +15,7 @@ import {
   schedulesKey,
   type StoredKeys,
   withCurrentSummary,
-} from '@raftd/client/job-records';
-import type { ByteString, KeyRecord, State } from '@raftd/coordinator';
+} from '@raftd/jobs';
 import { scan } from './scan.js';
 
 /**

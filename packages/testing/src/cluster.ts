@@ -1,6 +1,7 @@
 import type { TimerOptions } from 'node:timers';
 import { type Client, type ConnectOptions, connectWith, type TimeInput } from '@raftd/client';
-import { coreOf, onNodeClocksJumped, toTimeMs } from '@raftd/client/internal';
+import { coreOf, onNodeClocksJumped } from '@raftd/client/internal';
+import { toTimeMs } from '@raftd/jobs';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import type { VirtualProcess } from './runtime/process.js';

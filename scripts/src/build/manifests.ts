@@ -28,7 +28,7 @@ export const BUNDLED: readonly string[] = ['client', 'fencing', 'testing'];
 const ONLY_BUNDLED: readonly string[] = ['preact', 'string-width'];
 
 /** Subpaths that only other workspace packages use. */
-const INTERNAL = /\/(internal|job-records)(\/|$)/;
+const INTERNAL = /\/internal(\/|$)/;
 
 export function readManifest(directory: string): PackageManifest {
   return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as PackageManifest;

@@ -1,3 +1,4 @@
+import type { JobStatus } from '@raftd/jobs';
 import type { ElectionRecord, FencingToken, LeaseRecord } from '@raftd/protocol';
 import {
   checkArgumentCount,
@@ -55,7 +56,6 @@ import { JobHandle } from '../jobs/operators/handle.js';
 import { schedule } from '../jobs/worker/leader.js';
 import type { Job, ScheduleOptions } from '../jobs/worker/options.js';
 import { listJobs } from '../jobs/operators/read.js';
-import type { JobStatus } from '../jobs/operators/status.js';
 import { type ShardOptions, shards } from '../shards/shards.js';
 import { weakly } from '../base/scopes.js';
 import { enterLoop } from '../warnings/self-wait.js';

@@ -1,31 +1,13 @@
-// Workers on one host have the same default name. The ids of a process's campaigns start alike, so
-// that operators can tell such workers apart.
-
-import type { CampaignId } from '@raftd/protocol';
+import { type CampaignId, workerIdOf } from '@raftd/protocol';
 import type { ClientPorts } from '../base/ports.js';
-
-const PROCESS_CHARS = 6;
 
 let processId: string | undefined;
 
+/** A random id. Those of one process start with the same worker id. */
 export function newCampaignId(ports: Pick<ClientPorts, 'process' | 'randomId'>): CampaignId {
   const id = ports.randomId();
   // Keep the whole id if the ports are custom, as in a simulation: a part of it may not be unique.
   if (ports.process !== globalThis) return id as CampaignId;
   processId ??= workerIdOf(id);
-  return `${processId}${id.slice(PROCESS_CHARS)}` as CampaignId;
-}
-
-/** Returns the start of a campaign id, which all campaigns of one process share. */
-export function workerIdOf(campaignId: string): string {
-  return campaignId.slice(0, PROCESS_CHARS);
-}
-
-/** Returns a function that names a worker, with its id if another of `all` has the same name. */
-export function workerNames(
-  all: Iterable<readonly [name: string, id: string | undefined]>,
-): (name: string, id: string | undefined) => string {
-  const ids = new Map<string, Set<string | undefined>>();
-  for (const [name, id] of all) ids.set(name, (ids.get(name) ?? new Set()).add(id));
-  return (name, id) => (id && (ids.get(name)?.size ?? 0) > 1 ? `${name} #${id}` : name);
+  return `${processId}${id.slice(processId.length)}` as CampaignId;
 }

@@ -1,7 +1,7 @@
 import { setImmediate as settle } from 'node:timers/promises';
+import { Calendar } from '@raftd/jobs';
 import { Cron } from 'croner';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Calendar } from '../../src/jobs/timing/calendar.js';
 import { ClusterClock } from '../../src/jobs/timing/cluster-clock.js';
 import { takeSlot } from '../../src/jobs/worker/start-slots.js';
 

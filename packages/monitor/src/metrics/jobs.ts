@@ -1,5 +1,5 @@
-import { type JobStatus, jobStatus } from '@raftd/client/job-records';
 import type { State } from '@raftd/coordinator';
+import { type JobStatus, jobStatus } from '@raftd/jobs';
 import { jobElection, scanJobs } from '../jobs.js';
 import { nextSlice } from '../scan.js';
 import { mayObserve, type Viewer } from '../viewer.js';

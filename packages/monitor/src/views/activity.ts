@@ -1,6 +1,6 @@
-import { workerIdOf } from '@raftd/client/job-records';
 import type { HandOver, PastLeader } from '@raftd/coordinator';
 import type { ActivityEvent, Page } from '@raftd/dashboard';
+import { workerIdOf } from '@raftd/protocol';
 import { inSlices } from '../scan.js';
 import type { Sources } from '../sources.js';
 import { mayObserve } from '../viewer.js';

@@ -1,6 +1,6 @@
-import { workerIdOf, workerNames } from '@raftd/client/job-records';
 import type { Election, LeaderRecord, State } from '@raftd/coordinator';
 import type { ElectionDetail, ElectionRow, Holder, Page } from '@raftd/dashboard';
+import { workerIdOf, workerNames } from '@raftd/protocol';
 import { inSlices, scan } from '../scan.js';
 import { mayObserve } from '../viewer.js';
 import { type ListQuery, PAGE_ROWS, remainingMsOf, type TimedState } from './list-query.js';

@@ -1,9 +1,11 @@
+import type { State } from '@raftd/coordinator';
+import type { JobDetail, JobPage, JobRow } from '@raftd/dashboard';
 import {
   failedTicks,
   fullHistory,
   HISTORY_SIZE,
-  type JobElection,
   jobCommand,
+  type JobElection,
   type JobStatus,
   jobStatus,
   JobView,
@@ -11,10 +13,8 @@ import {
   recordKey,
   requestPrefix,
   type StoredKeys,
-  workerNames,
-} from '@raftd/client/job-records';
-import type { State } from '@raftd/coordinator';
-import type { JobDetail, JobPage, JobRow } from '@raftd/dashboard';
+} from '@raftd/jobs';
+import { workerNames } from '@raftd/protocol';
 import {
   jobElection,
   scanJobs,

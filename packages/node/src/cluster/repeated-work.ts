@@ -1,5 +1,5 @@
-import { JOB_PREFIX, parseRecord } from '@raftd/client/job-records';
 import type { ByteString, State } from '@raftd/coordinator';
+import { JOB_PREFIX, parseRecord } from '@raftd/jobs';
 
 const CHECKPOINT_PREFIX = 'checkpoint/';
 

@@ -1,5 +1,5 @@
-import { JOB_PREFIX, type JobRecord, parseRecord, parseRequest } from '@raftd/client/job-records';
 import type { Audited, ChangeEvent, ClientCommand, KeyRecord } from '@raftd/coordinator';
+import { JOB_PREFIX, type JobRecord, parseRecord, parseRequest } from '@raftd/jobs';
 import { JOB_VALUE_BYTES_MAX } from '@raftd/monitor';
 
 const REQUEST = '#request/';

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { Calendar } from '@raftd/client/internal';
+import { Calendar } from '@raftd/jobs';
 import { expect, test } from 'vitest';
 import { withTestCluster } from '../../src/index.js';
 import { DAY, HOUR, worker } from './worker.js';

@@ -1,7 +1,7 @@
 // Each release of Node.js has its own zone data. Here one zone's rules change with the leader.
 
-import { Calendar } from '@raftd/client/internal';
 import fc from 'fast-check';
+import { Calendar } from '@raftd/jobs';
 import { expect, test, vi } from 'vitest';
 import { withTestCluster } from '../../src/index.js';
 import { DAY, HOUR, untilAborted, worker } from './worker.js';

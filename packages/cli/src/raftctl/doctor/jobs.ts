@@ -1,5 +1,5 @@
 import { type Client, RaftdError } from '@raftd/client';
-import { missingText } from '@raftd/client/internal';
+import { missingText } from '@raftd/jobs';
 import type { StatusDocument } from '@raftd/monitor';
 
 import type { Finding } from './checks.js';

@@ -1,5 +1,4 @@
-import { workerIdOf, workerNames } from '@raftd/client/internal';
-import type { HandOver, PastLeader } from '@raftd/protocol';
+import { type HandOver, type PastLeader, workerIdOf, workerNames } from '@raftd/protocol';
 import { type Command, InvalidArgumentError } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';

@@ -1,12 +1,6 @@
 import type { Client } from '@raftd/client';
-import {
-  type Advance,
-  advanceJob,
-  coreOf,
-  readClusterTime,
-  tickText,
-  toWhen,
-} from '@raftd/client/internal';
+import { type Advance, advanceJob, coreOf, readClusterTime } from '@raftd/client/internal';
+import { tickText, toWhen } from '@raftd/jobs';
 import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';

@@ -1,5 +1,5 @@
 import { type JobHandle, RaftdError } from '@raftd/client';
-import { nameTakenText, toWhen } from '@raftd/client/internal';
+import { nameTakenText, toWhen } from '@raftd/jobs';
 import { InvalidArgumentError } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';

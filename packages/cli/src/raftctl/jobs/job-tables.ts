@@ -7,8 +7,9 @@ import type {
   JobStatus,
   JobTick,
 } from '@raftd/client';
-import { missingText, tickText, workerNames, type Zones } from '@raftd/client/internal';
 
+import { missingText, tickText, type Zones } from '@raftd/jobs';
+import { workerNames } from '@raftd/protocol';
 import type { Cell, Table } from '../output/table.js';
 
 export function isoTime(timeMs: number): string {

@@ -2,22 +2,25 @@
 // recovery has forgotten. Only the record and the requests change. The outcomes get no range for
 // the ticks in between, which makes them `unknown`.
 
-import { invalidArgument } from '../../base/errors.js';
-import type { RecipeHost } from '../../calls/recipe-host.js';
-import type { TxnOperation } from '../../keys/txn.js';
-import { coveredStateOf } from '../stored/outcomes.js';
-import { withOpenTicks } from '../stored/record-changes.js';
 import {
+  coveredStateOf,
+  firstMsOf,
+  iso,
   type JobRecord,
+  lastMsOf,
   openTicks,
+  readableTimeline,
   recordKey,
   type StoredRequest,
   ticksLeft,
-} from '../stored/records.js';
-import { withAllSchedules } from '../stored/schedule-list.js';
-import { firstMsOf, iso, lastMsOf, type Zones } from '../timing/local-time.js';
-import type { When } from '../timing/time-input.js';
-import { readableTimeline } from '../timing/timeline.js';
+  type When,
+  withAllSchedules,
+  withOpenTicks,
+  type Zones,
+} from '@raftd/jobs';
+import { invalidArgument } from '../../base/errors.js';
+import type { RecipeHost } from '../../calls/recipe-host.js';
+import type { TxnOperation } from '../../keys/txn.js';
 import { readHistory, readRequests, recordOf } from './read.js';
 
 export interface AdvanceOptions {

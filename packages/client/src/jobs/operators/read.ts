@@ -1,26 +1,29 @@
+import {
+  hasStaleSummary,
+  historyPrefix,
+  JOB_PREFIX,
+  type JobElection,
+  type JobRecord,
+  type JobStatus,
+  jobStatus,
+  outcomesKey,
+  parseEntry,
+  parseOutcomes,
+  parseRecord,
+  parseRequest,
+  parseSchedules,
+  recordKey,
+  requestPrefix,
+  schedulesKey,
+  type StoredKeys,
+  type StoredRequest,
+  withCurrentSummary,
+} from '@raftd/jobs';
 import type { CallOptions } from '../../calls/call.js';
 import { invalidArgument, RaftdError } from '../../base/errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
 import { readClusterTime } from '../timing/time-readings.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
-import { parseOutcomes } from '../stored/outcomes.js';
-import {
-  hasStaleSummary,
-  historyPrefix,
-  JOB_PREFIX,
-  type JobRecord,
-  outcomesKey,
-  parseEntry,
-  parseRecord,
-  parseRequest,
-  recordKey,
-  requestPrefix,
-  schedulesKey,
-  type StoredRequest,
-} from '../stored/records.js';
-import { parseSchedules } from '../stored/schedule-list.js';
-import { type JobElection, jobStatus, type JobStatus } from './status.js';
-import { type StoredKeys, withCurrentSummary } from './job-view.js';
 
 /** Parses a job's record. Throws INVALID_ARGUMENT if the value is not one. */
 export function recordOf(stored: KeyValue): JobRecord {

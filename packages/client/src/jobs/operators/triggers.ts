@@ -2,13 +2,11 @@
 // the digests of the latest trigger keys.
 
 import { createHash } from 'node:crypto';
+import { isTriggered, isTriggers, type JobView, parseJson, triggersKey } from '@raftd/jobs';
 import type { CallOptions } from '../../calls/call.js';
 import type { KeyValue } from '../../keys/key-value.js';
 import type { TxnOperation } from '../../keys/txn.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
-import { isTriggered } from '../stored/outcomes.js';
-import { isTriggers, parseJson, triggersKey } from '../stored/records.js';
-import type { JobView } from './job-view.js';
 
 const KEYS_KEPT = 1_000;
 

@@ -1,8 +1,6 @@
 // Other schedulers read an expression in the zone of their process, and raftd reads it in UTC.
 
-import { Calendar } from './calendar.js';
-import { fieldsOf, intervalOf, ZONE_PREFIX } from './cron-expression.js';
-import { DAY_MS } from './local-time.js';
+import { Calendar, DAY_MS, fieldsOf, intervalOf, ZONE_PREFIX } from '@raftd/jobs';
 
 const HOUR_MS = 3_600_000;
 

@@ -1,7 +1,6 @@
+import { Calendar, type TimeInput, toSpan, toWhen } from '@raftd/jobs';
 import { checkInteger, checkObject } from '../../arguments/values.js';
 import { invalidArgument } from '../../base/errors.js';
-import { Calendar } from './calendar.js';
-import { type TimeInput, toSpan, toWhen } from './time-input.js';
 
 export interface NextTicksOptions {
   /** An IANA time zone. Default: UTC, as for `schedule()`. */

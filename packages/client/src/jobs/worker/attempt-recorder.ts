@@ -1,3 +1,14 @@
+import {
+  type Change,
+  type JobRecord,
+  type JobRequest,
+  type JobRun,
+  repeatingText,
+  type RunResult,
+  type RunStart,
+  type Unfinished,
+  withRetryPending,
+} from '@raftd/jobs';
 import { type EndingFacts, howWorkEnds, isInvoluntary, isRequested } from '../../base/endings.js';
 import { ownFrameOf } from '../../base/error-text.js';
 import { hasCode } from '../../base/errors.js';
@@ -8,17 +19,7 @@ import * as blocking from './blocked-attempts.js';
 import { notifySkipped, runStart } from './history-entries.js';
 import type { LeaderContext } from './leader-context.js';
 import { OutageWatch } from './outage.js';
-import { type Change, withRetryPending } from '../stored/record-changes.js';
-import type {
-  JobRecord,
-  JobRequest,
-  JobRun,
-  RunResult,
-  RunStart,
-  Unfinished,
-} from '../stored/records.js';
 import type { RequestTracker } from './request-tracker.js';
-import { repeatingText } from '../operators/status.js';
 import { type Verdict, verdictOn } from './verdict.js';
 
 const RESULTS: Readonly<Record<AttemptEnd['type'], RunResult>> = {

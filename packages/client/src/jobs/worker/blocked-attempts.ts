@@ -8,13 +8,17 @@
 // All keys have the requests' prefix, which needs no token and which the leader watches. They end
 // with their leases.
 
+import {
+  BLOCKED_WAIT_MS as WAIT_MS,
+  requestPrefix,
+  type RunStart,
+  type Unfinished,
+} from '@raftd/jobs';
 import type { LeaseId } from '@raftd/protocol';
 import { dataCommand } from '../../calls/typed-calls.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
 import type { AttemptEnd } from './run-attempt.js';
 import type { Plan } from './options.js';
-import { requestPrefix, type RunStart, type Unfinished } from '../stored/records.js';
-import { BLOCKED_WAIT_MS as WAIT_MS } from '../operators/status.js';
 
 /** Takes the place of `maxCrashes` for a tick that has notes. */
 const BLOCKED_ATTEMPTS_MAX = 3;

@@ -2,12 +2,12 @@
 // on the next worker. So once a tick has used half of `maxCrashes`, its attempt does not overlap
 // with that of another tick that keeps being interrupted.
 
+import type { JobRun, Unfinished } from '@raftd/jobs';
 import { QueueSet } from '@raftd/queues';
 import { type Timers, timerDelayMs } from '../../base/ports.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
 import { whenAborted } from '../../time/waiting.js';
 import type { Plan } from './options.js';
-import type { JobRun, Unfinished } from '../stored/records.js';
 
 interface Attempt {
   readonly job: string;

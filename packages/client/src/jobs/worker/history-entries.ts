@@ -1,5 +1,5 @@
-import { workerIdOf } from '../../elections/campaign-id.js';
-import type { JobRequest, JobRun, RunStart, Unfinished } from '../stored/records.js';
+import type { JobRequest, JobRun, RunStart, Unfinished } from '@raftd/jobs';
+import { workerIdOf } from '@raftd/protocol';
 import type { LeaderContext } from './leader-context.js';
 
 /** Builds the part of a history entry that is known when an attempt starts. */

@@ -1,3 +1,12 @@
+import {
+  isDateSkipped,
+  iso,
+  type JobRequest,
+  neverRanText,
+  openTicks,
+  type StoredRequest,
+  type Unfinished,
+} from '@raftd/jobs';
 import { retryDelayMs } from '../../calls/back-off.js';
 import { pause, withEitherSignal } from '../../time/waiting.js';
 import { ClusterClock } from '../timing/cluster-clock.js';
@@ -19,17 +28,8 @@ import {
 import { takeSlot } from './start-slots.js';
 import { type Job, makePlan, type ScheduleOptions } from './options.js';
 import { readHistory } from '../operators/read.js';
-import { iso } from '../timing/local-time.js';
-import {
-  type JobRequest,
-  openTicks,
-  type StoredRequest,
-  type Unfinished,
-} from '../stored/records.js';
 import { JobReporter } from './not-running-warnings.js';
 import { RequestTracker } from './request-tracker.js';
-import { isDateSkipped } from '../operators/skips.js';
-import { neverRanText } from '../operators/status.js';
 import { JobStore, RecordChanged } from './record-store.js';
 import { takeOver } from './take-over.js';
 

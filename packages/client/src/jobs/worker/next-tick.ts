@@ -1,18 +1,19 @@
 // What a job's leader does next. No IO.
 
-import { dayOfDateTick } from '../timing/local-time.js';
-import { endingOf, isTriggered } from '../stored/outcomes.js';
-import type { Plan } from './options.js';
 import {
+  dayOfDateTick,
+  endingOf,
+  isTriggered,
   type JobHistoryEntry,
   type JobRecord,
   type JobRequest,
+  type LeaderState,
   openTicks,
   type StoredRequest,
   ticksLeft,
   type Unfinished,
-} from '../stored/records.js';
-import type { LeaderState } from '../operators/skips.js';
+} from '@raftd/jobs';
+import type { Plan } from './options.js';
 
 /** What a leader remembers, so that neither the schedule nor a request can block the others. */
 export interface Fairness {

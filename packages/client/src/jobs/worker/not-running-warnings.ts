@@ -1,14 +1,22 @@
+import {
+  describeSchedule,
+  iso,
+  type JobRecord,
+  type JobStatus,
+  jobStatus,
+  nameTakenText,
+  NO_COUNTS,
+  OVERDUE_AFTER_MS,
+  recordKey,
+  tickText,
+} from '@raftd/jobs';
 import { isUnanswered } from '../../base/error-classes.js';
 import { hasCode, type LeadershipLostError, RaftdError } from '../../base/errors.js';
 import { pause } from '../../time/waiting.js';
-import { describe } from '../timing/cron-expression.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
-import { iso, tickText } from '../timing/local-time.js';
 import { takeSlot } from './start-slots.js';
 import type { Plan } from './options.js';
 import { readElection, readRecord } from '../operators/read.js';
-import { type JobRecord, NO_COUNTS, recordKey } from '../stored/records.js';
-import { jobStatus, type JobStatus, nameTakenText, OVERDUE_AFTER_MS } from '../operators/status.js';
 import { TimeReadings } from '../timing/time-readings.js';
 
 const TIMEOUT_MS = 3_000;
@@ -114,7 +122,7 @@ export class JobReporter {
       const nextMs = calendar.after(nowMs);
       const next =
         nextMs === undefined ? 'no future run' : `next run at ${tickText([calendar], nextMs)}`;
-      this.#plan.notify('info', 'job_scheduled', `${describe(calendar)}; ${next}`);
+      this.#plan.notify('info', 'job_scheduled', `${describeSchedule(calendar)}; ${next}`);
       return SETTLE_MS;
     }
     const freeSlot = await takeSlot(this.#host, options.signal);
@@ -151,7 +159,7 @@ export class JobReporter {
     const { name, calendar } = this.#plan;
     const schedules = [{ cron: calendar.cron, timezone: calendar.timezone }];
     const key = recordKey(name);
-    const value = JSON.stringify({ ...record, schedules, description: describe(calendar) });
+    const value = JSON.stringify({ ...record, schedules, description: describeSchedule(calendar) });
     const compare = [{ key, target: 'version', operator: '=', operand: 0 }] as const;
     const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
     // If this fails, for example at a full quota, the next check tries again.

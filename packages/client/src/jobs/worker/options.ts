@@ -1,14 +1,12 @@
+import { ambiguities, Calendar, type RunCause } from '@raftd/jobs';
 import { checkFunction, checkName } from '../../arguments/values.js';
 import type { Leadership } from '../../elections/leadership.js';
 import type { RunOptions } from '../../elections/run-loop.js';
 import { warnProcess } from '../../base/own-process.js';
 import { callListener } from '../../warnings/unhandled-errors.js';
-import { Calendar } from '../timing/calendar.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
 import { errorFields, framesOf } from '../../base/error-text.js';
-import { ambiguities } from '../timing/cron-expression.js';
 import { ownZoneWarnings } from '../timing/own-zone.js';
-import type { RunCause } from '../stored/records.js';
 
 /** What to do with ticks that were missed. See `ScheduleOptions.missed`. */
 export type MissedPolicy = 'skip' | 'latest' | 'all';

@@ -4,13 +4,13 @@
 // during an outage, so the cluster accepts the note when it is back. If the cluster kept running,
 // the token is no longer current and the note is refused.
 
+import { outageKey } from '@raftd/jobs';
 import { isRequested } from '../../base/endings.js';
 import { hasCode } from '../../base/errors.js';
 import type { Cancel } from '../../base/ports.js';
 import type { Leadership } from '../../elections/leadership.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
 import { whenAborted } from '../../time/waiting.js';
-import { outageKey } from '../stored/records.js';
 
 /**
  * The time limit for writing the outage note. It is long, so that the note stays ahead of the

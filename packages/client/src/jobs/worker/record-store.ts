@@ -1,47 +1,45 @@
+import {
+  type Change,
+  coveredStateOf,
+  encodeOutcomes,
+  encodeRequest,
+  endingOf,
+  failedTicks,
+  historyKey,
+  isMissingTick,
+  iso,
+  isSameSchedule,
+  type JobHistoryEntry,
+  type JobNote,
+  type JobRecord,
+  type JobRun,
+  missingAround,
+  missingText,
+  NO_COUNTS,
+  openTicks,
+  type Outcomes,
+  outcomesKey,
+  recentSchedules,
+  recordKey,
+  rewound,
+  schedulesKey,
+  type StoredRequest,
+  Timeline,
+  unrepairedOf,
+  upToDate,
+  withAllSchedules,
+  withEntry,
+  withOpenTicks,
+  withSchedule,
+} from '@raftd/jobs';
 import type { Leadership } from '../../elections/leadership.js';
 import { RaftdError } from '../../base/errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
 import type { TxnCompare, TxnOperation } from '../../keys/txn.js';
 import { pause } from '../../time/waiting.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
-import { isMissingTick, missingAround } from '../timing/missing-dates.js';
-import {
-  encodeOutcomes,
-  endingOf,
-  failedTicks,
-  type Outcomes,
-  rewound,
-  coveredStateOf,
-  unrepairedOf,
-  upToDate,
-  withEntry,
-} from '../stored/outcomes.js';
 import type { Plan } from './options.js';
-import { type Change, withOpenTicks } from '../stored/record-changes.js';
 import { readHistory, recordOf } from '../operators/read.js';
-import { iso } from '../timing/local-time.js';
-import {
-  encodeRequest,
-  historyKey,
-  type JobHistoryEntry,
-  type JobNote,
-  type JobRecord,
-  type JobRun,
-  NO_COUNTS,
-  openTicks,
-  outcomesKey,
-  recordKey,
-  schedulesKey,
-  type StoredRequest,
-} from '../stored/records.js';
-import {
-  isSameSchedule,
-  recentSchedules,
-  withAllSchedules,
-  withSchedule,
-} from '../stored/schedule-list.js';
-import { missingText } from '../operators/status.js';
-import { Timeline } from '../timing/timeline.js';
 
 /** Thrown by `save()` if someone else has changed or deleted the record. */
 export class RecordChanged extends Error {}

@@ -1,17 +1,20 @@
+import {
+  type Change,
+  finished,
+  openTicks,
+  requestPrefix,
+  skipOf,
+  skipState,
+  type StoredRequest,
+  ticksLeft,
+  type Unfinished,
+  withOpenTicks,
+} from '@raftd/jobs';
 import { retryTransient } from '../../calls/recipe-host.js';
 import { notifySkipped, runStart, skippedRun } from './history-entries.js';
 import type { LeaderContext } from './leader-context.js';
 import { newTick } from './next-tick.js';
-import { type Change, finished, withOpenTicks } from '../stored/record-changes.js';
 import { readRequests, requestsIn } from '../operators/read.js';
-import {
-  openTicks,
-  requestPrefix,
-  type StoredRequest,
-  ticksLeft,
-  type Unfinished,
-} from '../stored/records.js';
-import { skipOf, skipState } from '../operators/skips.js';
 import type { NewEntry } from './record-store.js';
 
 /** The most history entries or deletions in one write. */

@@ -1,3 +1,4 @@
+import { iso, type RunStart } from '@raftd/jobs';
 import { isUnanswered } from '../../base/error-classes.js';
 import { howWorkEnds, isRequested, thrown } from '../../base/endings.js';
 import { RaftdError } from '../../base/errors.js';
@@ -7,8 +8,6 @@ import { whenAborted } from '../../time/waiting.js';
 import { reportError } from '../../warnings/unhandled-errors.js';
 import type { LeaderContext } from './leader-context.js';
 import type { Tick } from './options.js';
-import { iso } from '../timing/local-time.js';
-import type { RunStart } from '../stored/records.js';
 
 const STUCK_AFTER_MS = 30_000;
 /**

@@ -1,16 +1,23 @@
+import {
+  type Change,
+  describeSchedule,
+  finished,
+  iso,
+  isSameSchedule,
+  type JobRecord,
+  openTicks,
+  OVERDUE_AFTER_MS,
+  unrecordedOf,
+  withRetryPending,
+  withSchedule,
+} from '@raftd/jobs';
 import type { HandOver } from '@raftd/protocol';
 import { type EndingFacts, howWorkEnds } from '../../base/endings.js';
 import { writeNote } from './blocked-attempts.js';
-import { describe } from '../timing/cron-expression.js';
 import { retryTransient } from '../../calls/recipe-host.js';
 import type { LeaderContext } from './leader-context.js';
 import { hadOutage } from './outage.js';
-import { type Change, finished, withRetryPending } from '../stored/record-changes.js';
 import { readRequests } from '../operators/read.js';
-import { iso } from '../timing/local-time.js';
-import { type JobRecord, openTicks, unrecordedOf } from '../stored/records.js';
-import { isSameSchedule, withSchedule } from '../stored/schedule-list.js';
-import { OVERDUE_AFTER_MS } from '../operators/status.js';
 import type { NewEntry } from './record-store.js';
 import { verdictOn } from './verdict.js';
 
@@ -152,7 +159,7 @@ async function noteUnrecorded(successor: LeaderContext, update: Update): Promise
 function applySchedule({ plan, leadership, store }: LeaderContext, update: Update): void {
   const { record, nowMs } = update;
   const { cron, timezone } = plan.calendar;
-  const description = describe(plan.calendar);
+  const description = describeSchedule(plan.calendar);
   const { schedules = [] } = record;
   const current = schedules.at(-1);
   if (current === undefined || isSameSchedule(current, plan.calendar)) {

@@ -1,10 +1,10 @@
 // What the end of an attempt means for its tick. No IO.
 
+import type { JobRequest, JobRun, Unfinished } from '@raftd/jobs';
 import type { Ending } from '../../base/endings.js';
 import { errorFields } from '../../base/error-text.js';
 import type { AttemptEnd } from './run-attempt.js';
 import type { Plan } from './options.js';
-import type { JobRequest, JobRun, Unfinished } from '../stored/records.js';
 
 export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'>, Pick<Ending, 'isCrash'> {
   /** The request to skip the tick, if there is one. */

@@ -1,3 +1,4 @@
+import { iso, Timeline, withEntry, withRetryPending } from '@raftd/jobs';
 import { describe, expect, test } from 'vitest';
 import {
   chooseTick,
@@ -6,10 +7,6 @@ import {
   isSettled,
   newTick,
 } from '../../../src/jobs/worker/next-tick.js';
-import { withEntry } from '../../../src/jobs/stored/outcomes.js';
-import { withRetryPending } from '../../../src/jobs/stored/record-changes.js';
-import { iso } from '../../../src/jobs/timing/local-time.js';
-import { Timeline } from '../../../src/jobs/timing/timeline.js';
 import { afterInterruptions } from '../../../src/jobs/worker/blocked-attempts.js';
 import { verdictOn } from '../../../src/jobs/worker/verdict.js';
 

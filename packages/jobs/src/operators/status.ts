@@ -141,7 +141,9 @@ export function jobStatus(
   const text = (tickMs: number): string => tickText(schedules, tickMs);
   const [found, why] = diagnose(facts, { nowMs, isOlder, isBusy, isNameTaken, text });
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
-  const late = isOverdue ? `the tick ${text(dueMs)} is ${span(facts.overdueMs)} overdue: ` : '';
+  const late = isOverdue
+    ? `the tick ${text(dueMs)} is ${durationText(facts.overdueMs)} overdue: `
+    : '';
   const repeats = started.flatMap((tick) => repeatingText(record, tick) ?? []);
   const waits = facts.worker === null ? [] : blockedWaitText(record, nowMs);
   const problem = [...(why ? [late + why] : []), ...waits, ...repeats].join('; ') || undefined;
@@ -153,7 +155,7 @@ function blockedWaitText({ last, waitsAfter, running }: JobRecord, nowMs: number
   const leftMs = (last?.endedAtMs ?? 0) + BLOCKED_WAIT_MS - nowMs;
   if (waitsAfter !== last?.id || running !== undefined || leftMs <= 0) return [];
   return [
-    `the job waits another ${span(leftMs)} for attempts that have blocked their workers, and ` +
+    `the job waits another ${durationText(leftMs)} for attempts that have blocked their workers, and ` +
       'fails the tick if they have not ended by then; skip the tick to go on now',
   ];
 }
@@ -232,7 +234,7 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
   if (situation.isNameTaken) return ['no-worker', nameTakenText(job.worker ?? '')];
   const runMs = situation.nowMs - (running?.startedAtMs ?? situation.nowMs);
   if (isOverdue && running !== undefined && runMs >= OVERDUE_AFTER_MS) {
-    const stuck = `${attemptText(running, situation)} has been running for ${span(runMs)}${also}`;
+    const stuck = `${attemptText(running, situation)} has been running for ${durationText(runMs)}${also}`;
     return [job.failing ? 'failing' : 'stuck', stuck];
   }
   if (job.failing && (!isOverdue || isFailure(job.lastResult) || job.lastResult === 'interrupted'))
@@ -331,7 +333,7 @@ function runText(run: JobRun, situation: Situation): string {
 }
 
 /** A length of time in words, such as `5 min`. */
-export function span(ms: number): string {
+export function durationText(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   if (seconds < 120) return `${seconds} s`;
   if (seconds < 7_200) return `${Math.floor(seconds / 60)} min`;

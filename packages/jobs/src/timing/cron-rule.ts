@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raftd/protocol';
 import { Cron, type CronPattern } from 'croner';
-import { invalidArgument } from '../../base/errors.js';
 
 const ANSWERS_MAX = 8;
 

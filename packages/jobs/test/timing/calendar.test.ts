@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Calendar } from '../../../src/jobs/timing/calendar.js';
-import { ambiguities, describe } from '../../../src/jobs/timing/cron-expression.js';
+import { Calendar } from '../../src/timing/calendar.js';
+import { ambiguities, describeSchedule } from '../../src/timing/cron-expression.js';
 
 // In 2026 Berlin skips 02:00 to 03:00 on 29 March and repeats it on 25 October.
 test.each([
@@ -37,7 +37,7 @@ test.each([
     firstMs,
     firstMs,
   ]);
-  expect([describe(calendar), ...ambiguities(calendar)]).toEqual([words]);
+  expect([describeSchedule(calendar), ...ambiguities(calendar)]).toEqual([words]);
 });
 
 test.each([

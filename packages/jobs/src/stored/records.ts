@@ -1,7 +1,6 @@
 // The keys and values of a scheduled job. All keys start with `schedule/NAME`, so one permission
 // covers them. Anyone with that permission can edit them, so the parsers trust no field.
 
-import { TextDecoder } from 'node:util';
 import { parseTime, type StoredSchedule } from '../timing/local-time.js';
 
 export const JOB_PREFIX = 'schedule/';
@@ -312,12 +311,14 @@ export const NO_COUNTS: Omit<ScheduleState, 'tick'> = {
   duplicateAttempts: 0,
 };
 
-const decoder = new TextDecoder();
-
-/** Parses UTF-8 JSON. Returns undefined if it is invalid. */
+/** Parses UTF-8 JSON, with or without a byte order mark. Returns undefined if it is invalid. */
 export function parseJson(value: Uint8Array): unknown {
   try {
-    return JSON.parse(decoder.decode(value));
+    return JSON.parse(
+      Buffer.from(value)
+        .toString()
+        .replace(/^\uFEFF/, ''),
+    );
   } catch {
     return undefined;
   }

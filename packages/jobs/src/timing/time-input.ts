@@ -1,6 +1,6 @@
 // Reads the times and dates that operators give, including every form that raftd prints.
 
-import { invalidArgument } from '../../base/errors.js';
+import { invalidArgument } from '@raftd/protocol';
 import {
   type Day,
   DAY_MS,

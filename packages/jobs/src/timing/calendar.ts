@@ -1,4 +1,4 @@
-import { invalidArgument } from '../../base/errors.js';
+import { invalidArgument } from '@raftd/protocol';
 import {
   crontabLineError,
   type Expression,

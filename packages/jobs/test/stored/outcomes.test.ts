@@ -8,8 +8,8 @@ import {
   unrepairedOf,
   upToDate,
   withEntry,
-} from '../../../src/jobs/stored/outcomes.js';
-import { Timeline } from '../../../src/jobs/timing/timeline.js';
+} from '../../src/stored/outcomes.js';
+import { Timeline } from '../../src/timing/timeline.js';
 
 const MINUTE = 60_000;
 const START = Date.UTC(2026, 0, 1);

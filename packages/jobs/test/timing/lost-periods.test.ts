@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { missingAround } from '../../../src/jobs/timing/missing-dates.js';
-import { Timeline } from '../../../src/jobs/timing/timeline.js';
+import { missingAround } from '../../src/timing/missing-dates.js';
+import { Timeline } from '../../src/timing/timeline.js';
 
 const YEAR = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
 const noon = (month, day) => Date.UTC(2026, month - 1, day, 12);

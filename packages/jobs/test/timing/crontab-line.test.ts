@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Calendar } from '../../../src/jobs/timing/calendar.js';
+import { Calendar } from '../../src/timing/calendar.js';
 
 test.each([
   ['0 3 * * *', '/usr/bin/bill'],

@@ -1,7 +1,7 @@
 // Decides which ticks an operator's request is about. Each function throws INVALID_ARGUMENT if the
 // request would do nothing, or would run a tick twice.
 
-import { invalidArgument, limitExceeded } from '../../base/errors.js';
+import { invalidArgument, limitExceeded } from '@raftd/protocol';
 import { dateText, dateTickOf, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { missingBetween } from '../timing/missing-dates.js';
 import { failedTicks, rangeOf, unrepairedOf } from '../stored/outcomes.js';

@@ -1,4 +1,4 @@
-import { invalidArgument } from '../../base/errors.js';
+import { invalidArgument } from '@raftd/protocol';
 import { Calendar } from './calendar.js';
 import {
   dateText,

@@ -1,6 +1,6 @@
+import { invalidArgument } from '@raftd/protocol';
 import { Cron } from 'croner';
 import cronstrue from 'cronstrue';
-import { invalidArgument } from '../../base/errors.js';
 import { zoneFormat } from './local-time.js';
 
 /** A schedule as the user wrote it, with the time zone taken out of the expression. */
@@ -96,7 +96,7 @@ export function monthStartsOf(cron: string): string | undefined {
 }
 
 /** The schedule in words. */
-export function describe({ cron, timezone }: Expression): string {
+export function describeSchedule({ cron, timezone }: Expression): string {
   if (intervalOf(cron) !== undefined)
     return `Every ${EVERY.exec(cron)?.[1]}, counted from 1970-01-01 00:00 UTC`;
   try {

@@ -1,0 +1,108 @@
+export { Calendar } from './timing/calendar.js';
+export {
+  ambiguities,
+  describeSchedule,
+  fieldsOf,
+  intervalOf,
+  ZONE_PREFIX,
+} from './timing/cron-expression.js';
+export {
+  DAY_MS,
+  dayOfDateTick,
+  firstMsOf,
+  iso,
+  lastMsOf,
+  type StoredSchedule,
+  tickText,
+  type Zones,
+} from './timing/local-time.js';
+export { isMissingTick, missingAround } from './timing/missing-dates.js';
+export { type TimeInput, toSpan, toTimeMs, toWhen, type When } from './timing/time-input.js';
+export { readableTimeline, Timeline } from './timing/timeline.js';
+export {
+  coveredStateOf,
+  encodeOutcomes,
+  endingOf,
+  failedTicks,
+  isTriggered,
+  type Outcomes,
+  parseOutcomes,
+  rewound,
+  unrepairedOf,
+  upToDate,
+  withEntry,
+} from './stored/outcomes.js';
+export { type Change, finished, withOpenTicks, withRetryPending } from './stored/record-changes.js';
+export {
+  encodeRequest,
+  hasStaleSummary,
+  HISTORY_SIZE,
+  historyKey,
+  historyPrefix,
+  isTriggers,
+  JOB_PREFIX,
+  type JobHistoryEntry,
+  type JobNote,
+  type JobRecord,
+  type JobRequest,
+  type JobRun,
+  NO_COUNTS,
+  openTicks,
+  outageKey,
+  outcomesKey,
+  parseEntry,
+  parseJson,
+  parseRecord,
+  parseRequest,
+  recordKey,
+  requestPrefix,
+  type RunCause,
+  type RunResult,
+  type RunStart,
+  schedulesKey,
+  type ScheduleState,
+  type StoredRequest,
+  ticksLeft,
+  triggersKey,
+  type Unfinished,
+  unrecordedOf,
+} from './stored/records.js';
+export {
+  isSameSchedule,
+  parseSchedules,
+  recentSchedules,
+  withAllSchedules,
+  withSchedule,
+} from './stored/schedule-list.js';
+export { jobCommand } from './operators/command-line.js';
+export {
+  type JobTick,
+  JobView,
+  type StoredKeys,
+  type TickOutcome,
+  withCurrentSummary,
+} from './operators/job-view.js';
+export {
+  allFailed,
+  backfillTicks,
+  type Choice,
+  type LeftOut,
+  retryTick,
+  skipTick,
+} from './operators/request-ticks.js';
+export { isDateSkipped, type LeaderState, skipOf, skipState } from './operators/skips.js';
+export {
+  BLOCKED_WAIT_MS,
+  durationText,
+  fullHistory,
+  isLedByOlder,
+  type JobElection,
+  type JobState,
+  type JobStatus,
+  jobStatus,
+  missingText,
+  nameTakenText,
+  neverRanText,
+  OVERDUE_AFTER_MS,
+  repeatingText,
+} from './operators/status.js';
