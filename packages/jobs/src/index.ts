@@ -20,6 +20,13 @@ export { isMissingTick, missingAround } from './timing/missing-dates.js';
 export { type TimeInput, toSpan, toTimeMs, toWhen, type When } from './timing/time-input.js';
 export { readableTimeline, Timeline } from './timing/timeline.js';
 export {
+  afterUnrecorded,
+  hasStaleSummary,
+  parseRecord,
+  unrecordedOf,
+  upToDate,
+} from './stored/old-records.js';
+export {
   coveredStateOf,
   encodeOutcomes,
   endingOf,
@@ -29,13 +36,11 @@ export {
   parseOutcomes,
   rewound,
   unrepairedOf,
-  upToDate,
   withEntry,
 } from './stored/outcomes.js';
 export { type Change, finished, withOpenTicks, withRetryPending } from './stored/record-changes.js';
 export {
   encodeRequest,
-  hasStaleSummary,
   HISTORY_SIZE,
   historyKey,
   historyPrefix,
@@ -52,7 +57,6 @@ export {
   outcomesKey,
   parseEntry,
   parseJson,
-  parseRecord,
   parseRequest,
   recordKey,
   requestPrefix,
@@ -65,7 +69,6 @@ export {
   ticksLeft,
   triggersKey,
   type Unfinished,
-  unrecordedOf,
 } from './stored/records.js';
 export {
   isSameSchedule,
@@ -92,10 +95,10 @@ export {
 } from './operators/request-ticks.js';
 export { isDateSkipped, type LeaderState, skipOf, skipState } from './operators/skips.js';
 export {
+  awaitsTakeOver,
   BLOCKED_WAIT_MS,
   durationText,
   fullHistory,
-  isLedByOlder,
   type JobElection,
   type JobState,
   type JobStatus,

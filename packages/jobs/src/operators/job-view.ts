@@ -1,21 +1,14 @@
 // What has become of each tick, from the stored outcomes and what is still running or waiting.
 
+import { upToDate } from '../stored/old-records.js';
 import { dayOfDateTick, type StoredSchedule } from '../timing/local-time.js';
 import { isMissingTick, missingAround, missingBetween } from '../timing/missing-dates.js';
-import {
-  endingOf,
-  isTriggered,
-  type Outcomes,
-  rangeOf,
-  unrepairedOf,
-  upToDate,
-} from '../stored/outcomes.js';
+import { endingOf, isTriggered, type Outcomes, rangeOf, unrepairedOf } from '../stored/outcomes.js';
 import type { Ending } from '../stored/outcome-ranges.js';
 import {
   type JobHistoryEntry,
   type JobRecord,
   type JobRequest,
-  keepsOutcomes,
   openTicks,
   type StoredRequest,
   ticksLeft,
@@ -63,7 +56,7 @@ export interface StoredKeys {
   /** Oldest first. */
   readonly requests: readonly StoredRequest[];
   /**
-   * Limits the searches of the cron expression that derive outcomes from older workers' work,
+   * Limits the searches of the cron expression that derive the outcomes that are not stored,
    * because a node must not stall. Outcomes that would need more are unknown.
    */
   readonly searchesMax?: number;
@@ -75,7 +68,7 @@ function currentOutcomes(keys: Omit<StoredKeys, 'requests'>, timeline: Timeline)
   return upToDate(keys.outcomes, keys.record, keys.history, { after });
 }
 
-/** The record, with a summary that includes what older workers have done. */
+/** The record, with a summary that includes the outcomes that are not stored. */
 export function withCurrentSummary(keys: Omit<StoredKeys, 'requests'>): JobRecord {
   const timeline = readableTimeline(withAllSchedules(keys.record, keys.schedules));
   return {
@@ -98,8 +91,6 @@ export class JobView {
   readonly nowMs: number;
   /** The times of the ticks that are running or waiting to run. */
   readonly #pending: ReadonlySet<number>;
-  /** The operators' requests, as they are stored. */
-  readonly #stored: readonly StoredRequest[];
 
   constructor(name: string, keys: StoredKeys, election: JobElection | undefined, nowMs: number) {
     const { history } = keys;
@@ -109,12 +100,10 @@ export class JobView {
     this.nowMs = nowMs;
     this.record = record;
     this.history = history;
-    this.#stored = keys.requests;
     this.timeline = readableTimeline(record);
     this.outcomes = currentOutcomes(keys, this.timeline);
-    // Show a skip at its moved tick (see `targetsOf`), except on a node, which limits its searches,
-    // and under an older leader, which does not move skips.
-    const showsMoves = keys.searchesMax === undefined && keepsOutcomes(record);
+    // Show a skip at its moved tick (see `targetsOf`), except on a node, which limits its searches.
+    const showsMoves = keys.searchesMax === undefined;
     const ticksOf = (it: StoredRequest): readonly number[] =>
       it.action === 'skip' && showsMoves ? targetsOf(it, this.timeline) : ticksLeft(record, it);
     this.requests = keys.requests
@@ -158,12 +147,6 @@ export class JobView {
   /** Whether the last request for the tick is a skip. A skip does not affect later requests. */
   isToBeSkipped(tickMs: number): boolean {
     return this.requests.findLast(({ ticksMs }) => ticksMs.includes(tickMs))?.action === 'skip';
-  }
-
-  /** Whether the tick waits only in requests that older workers ignore. */
-  isHiddenFromOlder(tickMs: number): boolean {
-    const requests = this.#stored.filter(({ ticksMs }) => ticksMs.includes(tickMs));
-    return !this.isAhead(tickMs) && requests.length > 0 && requests.every((it) => it.needsOutcomes);
   }
 
   /** Whether the schedule has yet to reach the tick. */

@@ -5,7 +5,7 @@ import { invalidArgument, limitExceeded } from '@raftd/protocol';
 import { dateText, dateTickOf, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { missingBetween } from '../timing/missing-dates.js';
 import { failedTicks, rangeOf, unrepairedOf } from '../stored/outcomes.js';
-import { keepsOutcomes, openTicks, recordKey } from '../stored/records.js';
+import { openTicks, recordKey } from '../stored/records.js';
 import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import type { JobView } from './job-view.js';
 import { toSpan, type When } from '../timing/time-input.js';
@@ -14,7 +14,7 @@ import { Timeline } from '../timing/timeline.js';
 /** The ticks of a request, and what the operator should know about them. */
 export interface Choice {
   readonly ticksMs: readonly number[];
-  /** Whether to hide the request from older workers, which would carry it out incorrectly. */
+  /** See `StoredRequest.needsOutcomes`. */
   readonly needsOutcomes?: boolean;
   /** Those of `ticksMs` whose outcome is unknown, so that they may have run before. */
   readonly unknownMs?: readonly number[];
@@ -35,7 +35,7 @@ const REQUEST_TICKS_MAX = 1_000;
 
 function timelineOf({ name, record }: JobView): Timeline {
   if (record.schedules !== undefined) return new Timeline(recordKey(name), record.schedules);
-  throw invalidArgument('job', `'${name}' has no stored schedule; upgrade its workers first`);
+  throw invalidArgument('job', `'${name}' has no stored schedule; start one of its workers first`);
 }
 
 /** Whether the time is a tick with an outcome, as opposed to a time between two such ticks. */
@@ -244,8 +244,7 @@ export function skipTick(view: JobView, given: When | undefined): Choice {
   const refuse = (reason: string): Error =>
     invalidArgument('tick', `${view.timeline.text(tickMs)} ${reason}`);
   if (view.isToBeSkipped(tickMs)) throw refuse('is already going to be skipped');
-  if (view.isPending(tickMs))
-    return { ticksMs, needsOutcomes: view.isHiddenFromOlder(tickMs), doubt };
+  if (view.isPending(tickMs)) return { ticksMs, doubt };
   const ending = hasEnded(view, tickMs) ? view.endingOf(tickMs) : undefined;
   if (ending === 'failed' || view.outcomeOf(tickMs) === 'missing')
     return { ticksMs, needsOutcomes: true };

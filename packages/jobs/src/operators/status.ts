@@ -1,3 +1,4 @@
+import { unrecordedOf } from '../stored/old-records.js';
 import { jobCommand } from './command-line.js';
 import { zoneProblem } from '../timing/cron-expression.js';
 import { dateText, dayOf, tickText } from '../timing/local-time.js';
@@ -9,7 +10,6 @@ import {
   openTicks,
   type RunResult,
   type Unfinished,
-  unrecordedOf,
 } from '../stored/records.js';
 import { firstUnskipped } from './skips.js';
 
@@ -107,12 +107,12 @@ export function jobStatus(
   const [unfinished] = started;
   const { ticks: unrepaired = 0, lastMs: unrepairedAtMs } = record.unrepaired ?? {};
   const timezone = record.schedules?.at(-1)?.timezone;
-  // An older worker moves `tick` without updating `nextMs`.
+  // An edit of the record can move `tick` past `nextMs`.
   const isNextKnown = typeof nextMs === 'number' && nextMs > Date.parse(record.tick);
   const nextRunAtMs = isNextKnown ? firstUnskipped(record, nextMs, requests) : undefined;
-  const isOlder = isLedByOlder(record, election);
+  const isNewLeader = awaitsTakeOver(record, election);
   const { failures = 0, crashes = 0 } = unfinished ?? {};
-  const isHeldUp = failures > 0 || crashes > 1 || (running === undefined && !isOlder);
+  const isHeldUp = failures > 0 || crashes > 1 || (running === undefined && !isNewLeader);
   const heldUpMs = isHeldUp && unfinished?.request === undefined && unfinished?.scheduledAtMs;
   const dueMs = heldUpMs || nextRunAtMs;
   const facts = {
@@ -136,10 +136,10 @@ export function jobStatus(
     failed,
     duplicateAttempts,
   };
-  const isBusy = running !== undefined || (isOlder && record.attempt > 0);
-  const isNameTaken = isOlder && record.written === undefined && !hasStarted(record);
+  const isBusy = running !== undefined || (isNewLeader && record.attempt > 0);
+  const isNameTaken = isNewLeader && record.written === undefined && !hasStarted(record);
   const text = (tickMs: number): string => tickText(schedules, tickMs);
-  const [found, why] = diagnose(facts, { nowMs, isOlder, isBusy, isNameTaken, text });
+  const [found, why] = diagnose(facts, { nowMs, isNewLeader, isBusy, isNameTaken, text });
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
   const late = isOverdue
     ? `the tick ${text(dueMs)} is ${durationText(facts.overdueMs)} overdue: `
@@ -174,8 +174,8 @@ type Facts = Omit<JobStatus, 'name' | 'state' | 'problem'>;
 
 interface Situation {
   readonly nowMs: number;
-  /** Whether the leader has not written the record in the current format. */
-  readonly isOlder: boolean;
+  /** See `awaitsTakeOver`. */
+  readonly isNewLeader: boolean;
   /** Whether a tick is running. */
   readonly isBusy: boolean;
   /** Whether the job has never been led, although its election has a leader. */
@@ -246,7 +246,7 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
 function whyFailing(job: Facts, situation: Situation): string {
   const { lastRun, lastResult, unrepaired, unrepairedAtMs = 0 } = job;
   const last =
-    lastRun === undefined ? 'a run of an older worker failed' : runText(lastRun, situation);
+    lastRun === undefined ? 'a run that is not in the history failed' : runText(lastRun, situation);
   const interruption = lastResult === 'interrupted' ? `${last}; ` : '';
   if (unrepaired === 0)
     return isFailure(lastResult) ? last : `${interruption}a tick is being retried after a failure`;
@@ -259,8 +259,8 @@ function whyFailing(job: Facts, situation: Situation): string {
 }
 
 function whyOverdue({ running, lastRun, worker }: Facts, situation: Situation): string {
-  const { isOlder, isBusy } = situation;
-  if (isOlder) {
+  const { isNewLeader, isBusy } = situation;
+  if (isNewLeader) {
     const why = isBusy ? 'is still running a tick' : 'has not started it';
     return `the leader ${worker} ${why}`;
   }
@@ -270,8 +270,11 @@ function whyOverdue({ running, lastRun, worker }: Facts, situation: Situation): 
   return worker === null ? 'no worker leads' : `${worker} has not started it yet`;
 }
 
-/** Whether the election's leader has not written the record in the current format. */
-export function isLedByOlder({ written }: JobRecord, election: JobElection | undefined): boolean {
+/**
+ * Whether the record lacks the token of the election's leader. That leader has just been elected,
+ * does not run the job, or runs it while the quota leaves room for only the totals.
+ */
+export function awaitsTakeOver({ written }: JobRecord, election: JobElection | undefined): boolean {
   return election?.leader !== undefined && String(election.leader.token) !== written?.token;
 }
 
@@ -306,20 +309,13 @@ function lastOutcome(
   open: JobRun | undefined,
 ): Pick<JobStatus, 'lastRun' | 'lastResult' | 'lastSuccessAtMs'> {
   const unrecorded = unrecordedOf(record);
-  const lastSuccessAtMs = record.succeededAtMs;
-  if (unrecorded === undefined) {
-    const lastRun = open?.result === 'interrupted' ? open : record.last;
-    return { lastRun, lastResult: lastRun?.result as RunResult | undefined, lastSuccessAtMs };
+  if (unrecorded !== undefined) {
+    const { lastResult, lastSuccessAtMs } = unrecorded;
+    return { lastRun: undefined, lastResult, lastSuccessAtMs };
   }
-  // An older worker stores only totals, so its last result is known only if all ended alike.
-  if (unrecorded.failed === 0)
-    return {
-      lastRun: undefined,
-      lastResult: 'succeeded',
-      lastSuccessAtMs: Date.parse(record.tick),
-    };
-  const lastResult = unrecorded.completed === 0 ? 'failed' : undefined;
-  return { lastRun: undefined, lastResult, lastSuccessAtMs };
+  const lastRun = open?.result === 'interrupted' ? open : record.last;
+  const lastResult = lastRun?.result as RunResult | undefined;
+  return { lastRun, lastResult, lastSuccessAtMs: record.succeededAtMs };
 }
 
 function attemptText({ attempt, scheduledAtMs, worker }: JobRun, { text }: Situation): string {

@@ -1,5 +1,5 @@
 // The lasting outcome of each tick. `withEntry` sets it from the history entry that ends an
-// attempt. For workers that write no history, `upToDate` derives it from the record's totals.
+// attempt.
 
 import {
   withinRangeLimit,
@@ -42,8 +42,6 @@ interface Seen extends Pick<JobRecord, 'completed' | 'failed'> {
   readonly doneMs: number;
 }
 
-/** The most ticks of older workers whose outcomes are derived from the totals at once. */
-const DERIVED_TICKS_MAX = 1_000;
 const NO_TICKS: Ticks = { after: () => undefined };
 
 /** Whether an operator added the tick. Scheduled ticks are whole seconds; added ones never are. */
@@ -59,7 +57,13 @@ export function endingOf(outcomes: Outcomes, tickMs: number): Ending | undefined
   return rangeOf(outcomes, tickMs)?.ending;
 }
 
-function withEnding(outcomes: Outcomes, ticks: Ticks, tickMs: number, ending: Ending): Outcomes {
+/** Returns the outcomes with the ending of one tick. */
+export function withEnding(
+  outcomes: Outcomes,
+  ticks: Ticks,
+  tickMs: number,
+  ending: Ending,
+): Outcomes {
   return isTriggered(tickMs)
     ? {
         ...outcomes,
@@ -98,79 +102,6 @@ export function rewound(outcomes: Outcomes, ticks: Ticks, timeMs: number): Outco
 /** The record's progress and totals, in the form that is stored as `Outcomes.seen`. */
 export function coveredStateOf({ nextId = 0, tick, attempt, completed, failed }: JobRecord): Seen {
   return { nextId, doneMs: Date.parse(tick) - Number(attempt > 0), completed, failed };
-}
-
-/**
- * Adds what older workers, which keep no outcomes, have done since the outcomes were stored. A tick
- * whose result is uncertain gets no outcome, because a guess could repeat it or hide its failure.
- */
-export function upToDate(
-  stored: Outcomes | undefined,
-  record: JobRecord,
-  history: readonly JobHistoryEntry[],
-  ticks: Ticks,
-): Outcomes {
-  const now = coveredStateOf(record);
-  const { seen } = stored ?? {};
-  const entries = history.filter(({ id }) => id >= (seen?.nextId ?? 0)).toReversed();
-  // The record has a copy of the last run, which counts if the given history lacks it.
-  if (
-    record.last &&
-    record.last.id >= (seen?.nextId ?? 0) &&
-    record.last.id > (entries.at(-1)?.id ?? -1)
-  )
-    entries.push(record.last);
-  let outcomes = stored ?? { sinceMs: now.doneMs, scheduled: [], triggered: [], seen };
-  // Ids are consecutive, so fewer entries than new ids means that some were overwritten.
-  if (seen !== undefined && entries.length < now.nextId - seen.nextId)
-    outcomes = withoutSkips(outcomes, now.doneMs);
-  for (const entry of entries) outcomes = withEntry(outcomes, ticks, entry);
-  // The totals tell something only if every run with a history entry can be subtracted from them.
-  if (seen === undefined || entries.length !== now.nextId - seen.nextId) return outcomes;
-  // The oldest versions store only totals, which suffice if all their ticks ended the same way.
-  const runs = entries.filter((entry) => entry.type === 'run').filter((run) => !run.willRetry);
-  const count = (...results: string[]): number =>
-    runs.filter(({ result }) => results.includes(result)).length;
-  const completed = now.completed - seen.completed - count('succeeded');
-  const failed = now.failed - seen.failed - count('failed', 'timed-out');
-  const total = completed + failed;
-  if (Math.min(completed, failed) !== 0 || total === 0 || total > DERIVED_TICKS_MAX)
-    return outcomes;
-  // Those workers know no requests, so they may also have run a tick that a request has run.
-  const bySchedule = entries
-    .filter((entry) => entry.type === 'run' && entry.cause === 'schedule')
-    .reduce<Outcomes>((all, entry) => withEntry(all, ticks, entry), { ...outcomes, scheduled: [] });
-  const span = { ...now, afterMs: seen.doneMs, limit: total + 1 };
-  const open = withoutOutcome(outcomes, ticks, span);
-  // With more ticks than runs, some ticks were skipped, and nothing says which.
-  if (open.length !== total || withoutOutcome(bySchedule, ticks, span).length !== total)
-    return outcomes;
-  for (const tickMs of open)
-    outcomes = withEnding(outcomes, ticks, tickMs, failed > 0 ? 'failed' : 'succeeded');
-  return outcomes;
-}
-
-/**
- * Forgets the skipped ranges up to `doneMs`, because a request may have run those ticks in a part
- * of the history that is lost.
- */
-function withoutSkips(outcomes: Outcomes, doneMs: number): Outcomes {
-  const isKept = ({ ending, toMs }: Range): boolean => ending !== 'skipped' || toMs > doneMs;
-  return { ...outcomes, scheduled: outcomes.scheduled.filter(isKept) };
-}
-
-function withoutOutcome(
-  outcomes: Outcomes,
-  ticks: Ticks,
-  { afterMs, doneMs, limit }: { afterMs: number; doneMs: number; limit: number },
-): readonly number[] {
-  const found: number[] = [];
-  for (let ms = ticks.after(afterMs); ms !== undefined && ms <= doneMs && found.length < limit; ) {
-    const range = rangeOf(outcomes, ms);
-    if (range === undefined) found.push(ms);
-    ms = ticks.after(range?.toMs ?? ms);
-  }
-  return found;
 }
 
 const failedRanges = ({ scheduled, triggered }: Outcomes, afterMs: number): Range[] =>

@@ -21,7 +21,7 @@ export interface Change {
 
 /**
  * Returns the record fields that hold these unfinished ticks. The schedule's tick goes into
- * `unfinished`, because older workers read only that field and expect the tick there.
+ * `unfinished`, where `openTicks` looks for it.
  */
 export function withOpenTicks(ticks: readonly Unfinished[]): Partial<JobRecord> {
   const [unfinished, ...others] = ticks.toSorted((a, b) => (a.request ?? 0) - (b.request ?? 0));
@@ -58,7 +58,7 @@ export function finished(
     return { record: { ...changes, tick: iso(scheduledAtMs), attempt: 0 } };
   const request = requests.find(({ id }) => id === tick.request);
   if (request === undefined) return { record: changes };
-  // `served` holds the progress of the request that an older worker would continue with.
+  // `served` holds the progress of one request. The others are rewritten without the tick.
   if (request === requests.find(({ action, needsOutcomes }) => action !== 'skip' && !needsOutcomes))
     return { record: { ...changes, served: { request: request.id, throughMs: scheduledAtMs } } };
   const ticksMs = ticksLeft(record, request).filter((ms) => ms > scheduledAtMs);

@@ -27,7 +27,7 @@ export function historyKey(name: string, id: number): string {
   return `${historyPrefix(name)}${String(id % HISTORY_SIZE).padStart(2, '0')}`;
 }
 
-/** The fields of the key `schedule/NAME` that workers of every version read and write. */
+/** The fields of the key `schedule/NAME` that say how far the schedule has come. */
 export interface ScheduleState {
   /**
    * The ISO 8601 time up to which ticks have been started or skipped. Initially, the creation time.
@@ -100,18 +100,13 @@ export interface Unfinished {
   readonly failures: number;
   /** Consecutive interrupted attempts that count toward `maxCrashes`. */
   readonly crashes: number;
-  /** The orderly exits that a worker of 0.8.0 has counted in `crashes`. */
-  readonly exits?: number | undefined;
-  /** The interrupted attempts, for any reason. Workers before 0.9.0 do not count them. */
+  /** The interrupted attempts, for any reason. */
   readonly interruptions?: number | undefined;
   /** The id of the request that the tick belongs to. Undefined for a scheduled tick. */
   readonly request?: number | undefined;
 }
 
-/**
- * The JSON value of the key `schedule/NAME`. Workers of older versions update the fields of
- * `ScheduleState` and copy the others, which can therefore be out of date.
- */
+/** The JSON value of the key `schedule/NAME`. One written by hand may have only `tick`. */
 export interface JobRecord extends ScheduleState {
   /** Oldest first. The last one is in force. */
   readonly schedules?: readonly StoredSchedule[] | undefined;
@@ -119,7 +114,7 @@ export interface JobRecord extends ScheduleState {
   readonly description?: string | undefined;
   /** The first tick after `tick`, or null if there is none. */
   readonly nextMs?: number | null | undefined;
-  /** The writer's token and totals, which reveal later writes by an older version. */
+  /** The writer's token and totals, which reveal later writes of the totals alone. */
   readonly written?: Written | undefined;
   /** The id of the next history entry. */
   readonly nextId?: number | undefined;
@@ -141,7 +136,7 @@ export interface JobRecord extends ScheduleState {
     | undefined;
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
-  /** The `id` of the run after which the leader waits for blocked attempts (see `blocking.ts`). */
+  /** The `id` of the run after which the leader waits for blocked attempts (see `BLOCKED_WAIT_MS`). */
   readonly waitsAfter?: number | undefined;
   /** When the last successful run ended. */
   readonly succeededAtMs?: number | undefined;
@@ -161,7 +156,7 @@ export interface Unrepaired {
 
 /** The token of the last leader that wrote the full record, and the totals at that write. */
 interface Written {
-  /** Set by workers that keep outcomes. */
+  /** Always written as true. Without it, readers take the record for one of 0.2.0. */
   readonly outcomes?: boolean | undefined;
   readonly token: string;
   readonly completed: number;
@@ -185,8 +180,8 @@ export interface StoredRequest extends JobRequest {
   /** The key under which the request is stored. */
   readonly key: string;
   /**
-   * Set if only workers that keep outcomes may carry out the request. Its ticks are then stored
-   * under another field name, so that older workers ignore it.
+   * Set if the request depends on the ticks' outcomes: it repeats a success, runs a tick ahead of
+   * the schedule or skips a failed one. Its ticks are then stored as `outcomeTicksMs`.
    */
   readonly needsOutcomes: boolean;
 }
@@ -324,8 +319,8 @@ export function parseJson(value: Uint8Array): unknown {
   }
 }
 
-/** Returns undefined unless the value is a job's record. Drops fields of the wrong type. */
-export function parseRecord(value: Uint8Array): JobRecord | undefined {
+/** The record as it is stored, without fields of the wrong type. Readers call `parseRecord`. */
+export function parseStoredRecord(value: Uint8Array): JobRecord | undefined {
   const json = parseJson(value) as Record<string, unknown>;
   if (!isState(json)) return undefined;
   for (const [name, check] of RECORD_FIELDS) if (!check(json[name])) delete json[name];
@@ -357,38 +352,16 @@ export function encodeRequest(request: Omit<StoredRequest, 'id' | 'key'>): strin
 
 /** The ticks that have started and are not finished. That of the schedule comes first. */
 export function openTicks(record: JobRecord): readonly Unfinished[] {
-  const { tick, attempt, unfinished, alsoUnfinished = [], written } = record;
-  const stored = [
-    ...(unfinished ? [unfinished] : []),
-    ...(written?.outcomes ? alsoUnfinished : []),
-  ].map(({ exits = 0, ...open }) => ({ ...open, crashes: Math.max(0, open.crashes - exits) }));
+  const { tick, attempt, unfinished, alsoUnfinished = [] } = record;
+  const stored = [...(unfinished ? [unfinished] : []), ...alsoUnfinished];
   const requested = stored.filter(({ request }) => request !== undefined);
   if (attempt === 0) return requested;
   const scheduledAtMs = Date.parse(tick);
   const isKnown = unfinished?.scheduledAtMs === scheduledAtMs && unfinished.request === undefined;
   return [
-    { failures: 0, crashes: 0, ...(isKnown && stored[0]), scheduledAtMs, attempt },
+    { failures: 0, crashes: 0, ...(isKnown && unfinished), scheduledAtMs, attempt },
     ...requested,
   ];
-}
-
-/** Whether the last worker that finished a tick or took over the job keeps outcomes. */
-export function keepsOutcomes(record: JobRecord): boolean {
-  return record.written?.outcomes === true && unrecordedOf(record) === undefined;
-}
-
-/** Whether an older worker has led the job since `unrepaired` was written. */
-export function hasStaleSummary(record: JobRecord): boolean {
-  return record.unrepaired !== undefined && !keepsOutcomes(record);
-}
-
-/** The ticks that a worker of an older version has finished since the history was last written. */
-export function unrecordedOf(
-  record: JobRecord,
-): Pick<ScheduleState, 'completed' | 'failed'> | undefined {
-  const completed = Math.max(0, record.completed - (record.written?.completed ?? 0));
-  const failed = Math.max(0, record.failed - (record.written?.failed ?? 0));
-  return completed + failed > 0 ? { completed, failed } : undefined;
 }
 
 /** The ticks of a request that are not finished yet. */

@@ -1,6 +1,6 @@
 // The schedules that a job has had. The record is written at every tick, so it lists only the
-// latest ones to stay small. `schedulesKey` lists them all, and is not affected when an older
-// worker or an operator rewrites the record.
+// latest ones to stay small. `schedulesKey` lists them all, and is not affected when an operator
+// rewrites the record.
 
 import type { StoredSchedule } from '../timing/local-time.js';
 import { isSchedules, type JobRecord, parseJson } from './records.js';
@@ -36,14 +36,14 @@ export function withAllSchedules(record: JobRecord, all: Schedules | undefined):
   }
   if (first.sinceMs !== undefined)
     return { ...record, schedules: [...before(all, first.sinceMs), first, ...later] };
-  // `first` has no start time. It is the job's first schedule, or an older worker added it to a
+  // `first` has no start time. It is the job's first schedule, or a worker added it to a
   // record that was written by hand.
   const earlier = before(all, later[0]?.sinceMs ?? Infinity);
   if (!isSameSchedule(earlier.at(-1), first)) return record;
   return { ...record, schedules: [...earlier, ...later] };
 }
 
-/** The schedules to list in the record. Older workers need all that apply after `neededMs`. */
+/** The schedules to list in the record: the latest, and all that apply after `neededMs`. */
 export function recentSchedules(all: Schedules, neededMs: number): Schedules {
   const needed = all.findLastIndex(({ sinceMs = neededMs }) => sinceMs <= neededMs);
   const afterGap = all.findLastIndex(({ untilMs }) => untilMs !== undefined) + 1;

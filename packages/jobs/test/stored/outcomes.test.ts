@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { upToDate } from '../../src/stored/old-records.js';
 import {
   encodeOutcomes,
   endingOf,
   failedTicks,
   parseOutcomes,
   unrepairedOf,
-  upToDate,
   withEntry,
 } from '../../src/stored/outcomes.js';
 import { Timeline } from '../../src/timing/timeline.js';
@@ -72,7 +72,7 @@ test('at the limit, the oldest ranges become unknown, and failures only beyond t
 test.each([
   [1, 'skipped'],
   [2, undefined],
-])('if an older worker wrote %i entries and one is left, a skipped tick is %s', (nextId, skip) => {
+])('if 0.2.0 has stored %i entries and one is left, a skipped tick is %s', (nextId, skip) => {
   const before = after(3, (minute) => ['succeeded', 'skipped', 'failed'][minute]);
   const record = { ...seen, nextId, tick: new Date(tick(3)).toISOString(), attempt: 0 };
   const history = [{ ...run(3, 'succeeded'), id: nextId - 1 }];

@@ -69,7 +69,7 @@ test("a record written by hand adopts the worker's schedule and keeps the histor
     ]);
   }));
 
-test("an older worker's tick under another expression does not make the day run twice", () =>
+test('a tick that 0.1.0 stored under another expression does not make the day run twice', () =>
   withTestCluster({}, async (cluster) => {
     const ticks: string[] = [];
     const job = (tick) => ticks.push(short(tick.scheduledAt));

@@ -61,7 +61,7 @@ test('a retry has the same idempotency key, and a tick that succeeded cannot be 
     await expect(job.retry({ tick: calls[0].split(' ')[0] })).rejects.toThrow('has succeeded');
   }));
 
-test('a tick that an older worker continued after a failure cannot be retried', () =>
+test('a failed tick that only the totals show to have succeeded cannot be retried', () =>
   withTestCluster({}, async (cluster) => {
     const { client, stop } = await worker(cluster, declined, { ...DAILY, retries: 1 });
     await cluster.jump(3 * HOUR);
@@ -221,7 +221,7 @@ test('a backfill that is longer than the history is not repeated', () =>
     await expect(job.backfill(period)).rejects.toThrow('only succeeded or waiting');
   }));
 
-test('a backfill warns of ticks that an older worker may have run', () =>
+test('a backfill warns of ticks that have no stored outcome', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     await client.put('schedule/job', '{"tick":"2025-12-31T02:00:00Z","completed":2}');

@@ -56,7 +56,7 @@ export async function storeTrigger(
     const earlier = keys.find(([it]) => it === digest);
     if (earlier !== undefined) return { tickMs: earlier[1], id: earlier[2], repeated: true };
     let tickMs = Math.max(view.nowMs, lastMs + 1);
-    // Find an unused time, because older clients add triggers without updating the key.
+    // Find an unused time, because the key can be missing or damaged.
     while (!isTriggered(tickMs) || view.isPending(tickMs) || view.endingOf(tickMs)) tickMs += 1;
     const added = digest === undefined ? keys : [...keys, [digest, tickMs, 0]];
     const value = JSON.stringify({ lastMs: tickMs, keys: added.slice(-KEYS_KEPT) });

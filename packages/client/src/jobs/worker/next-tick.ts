@@ -50,8 +50,7 @@ export function chooseTick(situation: ScheduleSituation): Choice {
   const scheduled = choiceOfSchedule(situation);
   if (request === undefined) return scheduled;
   const [tickMs = 0] = ticksLeft(record, request);
-  // Older workers do not know that a tick ran ahead of the schedule, and would run it again. So a
-  // due scheduled tick goes before such a requested one.
+  // A due scheduled tick goes before a requested one that the schedule has yet to reach.
   const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
   if (scheduled.type !== 'idle' && (!prefersRequest || isAhead)) return scheduled;
   const tick = openTickOf(record, request.id);

@@ -49,7 +49,7 @@ export type NewEntry = Omit<JobRun, 'id'> | Omit<JobNote, 'id'>;
 
 /**
  * The record is padded, so that updates need no extra space and succeed even when the storage quota
- * is reached. Nodes of older versions list a job only if its record has at most 1,024 bytes.
+ * is reached.
  */
 const RECORD_BYTES_MIN = 1_024;
 const RECORD_BYTES_STEP = 512;
@@ -79,7 +79,7 @@ export class JobStore {
   /** The record as the previous leader left it, unless it was moved back by hand. */
   #inherited: Pick<JobRecord, 'tick' | 'nextMs'> | undefined;
   /** Whether the stored record has only the fields of `ScheduleState`. */
-  #isOldFormat = false;
+  #hasOnlyTotals = false;
   /** The last reported consequence of a lack of space. Cleared when a history entry fits again. */
   #reportedEffect: string | undefined;
 
@@ -135,7 +135,7 @@ export class JobStore {
     }
     this.#stored = stored;
     this.#storedSchedules = JSON.stringify(schedules);
-    this.#isOldFormat = stored !== undefined && isReset;
+    this.#hasOnlyTotals = stored !== undefined && isReset;
     // A record that was written by hand may have replaced one that has a history.
     const { nextId = (history[0]?.id ?? -1) + 1 } = record;
     this.#record = { ...record, nextId, ...withOpenTicks(openTicks(record)) };
@@ -251,7 +251,7 @@ export class JobStore {
       [record, 0, []],
       [{ ...record, last: undefined }, 0, []],
     ];
-    if (this.#isOldFormat)
+    if (this.#hasOnlyTotals)
       tries.push([{ tick, attempt, completed, failed, duplicateAttempts }, 0, []]);
     const deletes = (change.deleted ?? []).map((key) => ({ type: 'delete', key }) as const);
     for (;;) {
@@ -301,7 +301,7 @@ export class JobStore {
     if (!reply.succeeded && (found === undefined || !value.equals(found.value)))
       throw new RecordChanged();
     this.#stored = found ?? { modRevision: reply.revision, value };
-    this.#isOldFormat &&= !json.includes('"schedules":');
+    this.#hasOnlyTotals &&= !json.includes('"schedules":');
     return true;
   }
 

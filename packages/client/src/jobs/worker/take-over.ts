@@ -1,4 +1,5 @@
 import {
+  afterUnrecorded,
   type Change,
   describeSchedule,
   finished,
@@ -31,7 +32,7 @@ interface Update {
 
 /**
  * Brings the record up to date for a new leader: ends the attempt that the previous leader left
- * open, notes what workers of older versions did, and applies this worker's schedule.
+ * open, notes the ticks that have no history entry, and applies this worker's schedule.
  */
 export async function takeOver(successor: LeaderContext, nowMs: number): Promise<void> {
   const { plan, store } = successor;
@@ -105,7 +106,7 @@ async function endOpenRun(successor: LeaderContext, update: Update): Promise<voi
   if (stop === 'expired') await writeNote(successor, start, 'blocked');
   const ending = howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit });
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
-  // A worker of an older version may have continued the tick in the meantime.
+  // The tick may no longer be open, as after `raftctl job advance`.
   const open = openTicks(record).find(
     (it) => it.scheduledAtMs === start.scheduledAtMs && it.attempt === start.attempt,
   );
@@ -120,7 +121,7 @@ async function endOpenRun(successor: LeaderContext, update: Update): Promise<voi
   const { signal } = leadership;
   const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));
   update.change = finished(record, open, requests, 'failed');
-  // Also count the failure in `written`, or it would look like that of an older worker.
+  // Also count the failure in `written`, or it would look like one without a history entry.
   const written = record.written && { ...record.written, failed: record.written.failed + 1 };
   update.record = { ...record, ...update.change.record, written };
 }
@@ -129,31 +130,12 @@ async function noteUnrecorded(successor: LeaderContext, update: Update): Promise
   const { record, nowMs } = update;
   const unrecorded = unrecordedOf(record);
   if (unrecorded === undefined) return;
-  const { completed, failed } = unrecorded;
-  const tickMs = Date.parse(record.tick);
-  const timeline = successor.store.timelineOf(record);
-  const ticks = `ticks up to ${timeline.text(tickMs)}`;
-  update.entries.push({
-    type: 'unrecorded-runs',
-    atMs: nowMs,
-    worker: successor.leadership.candidate,
-    text: `older workers completed ${completed} and failed ${failed} ${ticks}`,
-  });
-  const succeededAtMs = failed === 0 ? tickMs : record.succeededAtMs;
-  update.record = { ...record, last: undefined, succeededAtMs };
-  const current = record.schedules?.at(-1);
-  const isForeign = current && tickMs > (current.sinceMs ?? 0);
-  if (!isForeign || timeline.has(tickMs)) return;
-  // The older worker ran a tick that the stored schedule does not have, so it followed another
-  // expression. The stored one applies again only from the end of that worker's leadership.
   const end = (await handOvers(successor)).findLast(({ from }) => from !== undefined);
-  const endMs = Math.max(tickMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
-  if (record.attempt === 0) update.record = { ...update.record, tick: iso(endMs) };
-  else {
-    const ended = timeline.schedules.with(-1, { ...current, untilMs: tickMs });
-    const schedules = withSchedule(ended, { ...current, sinceMs: endMs });
-    update.record = { ...update.record, schedules };
-  }
+  const leftAtMs = Math.min(end?.atWallMs ?? nowMs, nowMs);
+  const after = afterUnrecorded(record, unrecorded, successor.store.timelineOf(record), leftAtMs);
+  const worker = successor.leadership.candidate;
+  update.record = after.record;
+  update.entries.push({ type: 'unrecorded-runs', atMs: nowMs, worker, text: after.text });
 }
 
 function applySchedule({ plan, leadership, store }: LeaderContext, update: Update): void {
@@ -172,8 +154,7 @@ function applySchedule({ plan, leadership, store }: LeaderContext, update: Updat
     record.attempt > 0 || (store.timelineOf(record).after(doneMs) ?? Infinity) <= sinceMs;
   update.record = {
     ...record,
-    // Advance `tick` if nothing is owed, because older workers apply their own expression to all
-    // time after it.
+    // If nothing is owed, the former schedule has no tick left up to the change.
     tick: isOwed ? record.tick : iso(sinceMs),
     schedules: withSchedule(schedules, { cron, timezone, sinceMs }),
     description,
