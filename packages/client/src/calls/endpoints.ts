@@ -2,6 +2,8 @@ import {
   hasPossibleHost,
   type LeaderHint,
   type MemberAddress,
+  parseEndpoint,
+  splitEndpoints,
   type Welcome,
 } from '@raftd/protocol';
 import { invalidArgument } from '../base/errors.js';
@@ -9,13 +11,9 @@ import { invalidArgument } from '../base/errors.js';
 export type NodeId = MemberAddress['id'];
 export type Term = LeaderHint['term'];
 
-const ADDRESS = /^(\[[^\]]+\]|[^\s:/[\]]+):(\d{1,5})$/;
-/** A leading `ID=` is dropped, so that a `--peers` list also works as a list of endpoints. */
-const ENDPOINT = /^(?:[\w.-]+=)?(?:([a-z]+):\/\/)?([^/?#]+)(\/[^\s?#]*)?$/i;
-
 /**
- * Parses comma-separated endpoints, each `HOST:PORT` or `ws[s]://HOST[:PORT][/PATH]`, into
- * `HOST:PORT[/PATH]`. Throws INVALID_ARGUMENT, naming the endpoint that is malformed.
+ * Parses endpoints, each `HOST:PORT` or `ws[s]://HOST[:PORT][/PATH]`, into `HOST:PORT[/PATH]`.
+ * Commas or white space separate them. Throws INVALID_ARGUMENT, naming the one that is malformed.
  */
 export function parseEndpoints(endpoints: string | readonly string[]): readonly string[] {
   const texts: unknown = typeof endpoints === 'string' ? [endpoints] : endpoints;
@@ -26,10 +24,7 @@ export function parseEndpoints(endpoints: string | readonly string[]): readonly 
     const advice = 'for RAFTD_ENDPOINTS, use connect(undefined, options)';
     throw invalidArgument('endpoints', `must be ${forms}; ${advice}`);
   }
-  const parts = texts
-    .flatMap((text) => text.split(','))
-    .map((text) => text.trim())
-    .filter((text) => text !== '');
+  const parts = texts.flatMap(splitEndpoints);
   if (parts.length === 0) throw invalidArgument('endpoints', 'must contain at least one address');
   const addresses = [...new Set(parts.map(parseAddress))];
   // One usable endpoint is enough to find the others.
@@ -42,21 +37,14 @@ function isTexts(value: unknown): value is readonly string[] {
 }
 
 function parseAddress(text: string): string {
-  const [, scheme, authority = '', path = ''] = ENDPOINT.exec(text) ?? [];
-  if (scheme !== undefined && !/^wss?$/i.test(scheme)) {
-    throw invalidArgument('endpoints', `has the scheme ${scheme}, not ws or wss: '${text}'`);
-  }
-  const port = scheme?.toLowerCase() === 'wss' ? 443 : 80;
-  const address =
-    scheme === undefined || /:\d*$/.test(authority) ? authority : `${authority}:${port}`;
-  if (isAddress(address)) return address + path.replace(/\/+$/, '');
+  const endpoint = parseEndpoint(text);
+  if (endpoint !== undefined) return endpoint.address + endpoint.path;
   throw invalidArgument('endpoints', `must be HOST:PORT or ws://HOST[:PORT][/PATH], not '${text}'`);
 }
 
 /** HOST:PORT, with an IPv6 address in brackets. */
 export function isAddress(text: string): boolean {
-  const port = Number(ADDRESS.exec(text)?.[2]);
-  return port >= 1 && port <= 65_535;
+  return parseEndpoint(text)?.address === text;
 }
 
 interface Reached {

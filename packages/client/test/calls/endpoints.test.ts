@@ -22,6 +22,7 @@ describe('endpoints', () => {
   it('can be one comma-separated string or several strings, with or without ws://', () => {
     const three = ['n1:1', 'n2:2', '[::1]:3'];
     expect(parseEndpoints('ws://n1:1,n2:2, ws://[::1]:3/')).toEqual(three);
+    expect(parseEndpoints('n1:1 n2:2\r\n[::1]:3')).toEqual(three);
     expect(parseEndpoints(['n1:1', 'ws://n2:2', '[::1]:3', 'n1:1'])).toEqual(three);
   });
 
@@ -38,7 +39,7 @@ describe('endpoints', () => {
     'n1:70000',
     'ftp://n1:1',
     'http://n1:1',
-    'n1:1 n2:2',
+    'user@n1:1',
     'ws://n1:1/x?y',
   ])('are refused by name when malformed: %j', (text) => {
     expect(() => parseEndpoints(text)).toThrow(RaftdError);
