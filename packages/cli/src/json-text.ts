@@ -1,10 +1,9 @@
 import { parse, type ValueNode } from '@humanwhocodes/momoa';
 
-/** Decodes UTF-8, or UTF-16 with a byte order mark, and drops the mark. Undefined if invalid. */
+/** Decodes UTF-8, and drops a byte order mark. Undefined if invalid. */
 export function decodeText(bytes: Buffer): string | undefined {
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8';
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     return undefined;
   }
@@ -28,22 +27,9 @@ export function parseJson(text: string): ParsedDocument {
     const repeated = [...repeatedKeys(parse(text).body)];
     return { value: JSON.parse(text), repeated };
   } catch (error) {
-    const { line, offset, message } = error as Error & { line?: number; offset?: number };
-    if (line === undefined) throw new SyntaxError(message);
-    const before = text.slice(0, offset).trimEnd();
-    const rest = text.slice(offset);
-    // For a trailing comma, the parser reports the position of the comma or of the bracket after
-    // it.
-    if (/^,\s*[}\]]/.test(before.endsWith(',') ? `,${rest}` : rest)) {
-      throw new SyntaxError(`line ${before.split('\n').length}: remove the trailing comma`);
-    }
-    throw new SyntaxError(`line ${line}: ${commonMistake(rest) ?? message}`);
+    const { line, message } = error as Error & { line?: number };
+    throw new SyntaxError(line === undefined ? message : `line ${line}: ${message}`);
   }
-}
-
-function commonMistake(rest: string): string | undefined {
-  if (/^(\/[/*]|#)/.test(rest)) return 'JSON does not allow comments';
-  return /^['“”‘’]/.test(rest) ? 'JSON strings need straight double quotes' : undefined;
 }
 
 function* repeatedKeys(node: ValueNode): Generator<RepeatedKey, void> {

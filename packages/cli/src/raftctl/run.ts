@@ -1,4 +1,4 @@
-import { cleanEnvironment } from '@raftd/client/internal';
+import { environmentProblem } from '@raftd/client/internal';
 import { BackupError, enableFileSync } from '@raftd/node/internal/values';
 import { CommanderError } from 'commander';
 import { printable, printableLines } from '@raftd/protocol';
@@ -29,11 +29,8 @@ export async function runRaftctl(version: () => string): Promise<void> {
 async function run(stdout: StandardOutput, version: () => string): Promise<void> {
   const args = process.argv.slice(2);
   assertUtf8Arguments(args);
-  const clean = cleanEnvironment(process.env);
-  for (const name of Object.keys(process.env))
-    if (!(name in clean)) Reflect.deleteProperty(process.env, name);
-  for (const [name, value] of Object.entries(clean))
-    if (process.env[name] !== value) process.env[name] = value;
+  const problem = environmentProblem(process.env);
+  if (problem !== undefined) throw new ExitError(EXIT.usage, problem);
   const program = makeProgram(stdout, version);
   const commands = allCommands(program);
   // Collect Commander's help text and print it later with `stdout.write`, so that a failed write is

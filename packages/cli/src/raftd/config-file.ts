@@ -49,7 +49,8 @@ function isMap(value: unknown): value is object {
 function parseFile(path: string, source: string): ParsedDocument {
   try {
     const text = decodeText(readFileSync(intendedPath(path)));
-    if (text === undefined) throw new Error('the file is not UTF-8');
+    if (text === undefined)
+      throw new Error('the file has another encoding, such as UTF-16; save it as UTF-8');
     const isJson = /\.json$/i.test(path) || text.trimStart().startsWith('{');
     return isJson ? parseJson(text) : parseYaml(text.replace(/\r\n?/g, '\n'));
   } catch (error) {

@@ -1,5 +1,4 @@
-import { readdirSync } from 'node:fs';
-import { cleanEnvironment } from '@raftd/client/internal';
+import { environmentProblem } from '@raftd/client/internal';
 import {
   checkSettings,
   collectSettings,
@@ -32,6 +31,12 @@ interface Ignored {
   readonly mayStartNewCluster: boolean;
 }
 
+/** Earlier releases took damaged variables as they were, and created directories accordingly. */
+const MISPLACED_DATA =
+  'if the node has run like this before, first find its data, which may be in the default ' +
+  'directory or in one whose name ends in a carriage return, and give that directory the ' +
+  "intended name (in bash: mv data$'\\r' data)";
+
 /**
  * Combines flags, environment and config file. An unknown variable or a repeated setting causes a
  * warning. The warning becomes an error if the mistake may make this node start a separate
@@ -39,11 +44,12 @@ interface Ignored {
  * @throws {UsageError}
  */
 export function loadSettings(flags: Flags, variables: Environment): LoadedSettings {
-  const cleaned = cleanEnvironment(variables);
-  const path = flags.config ?? (cleaned['RAFTD_CONFIG'] || undefined);
+  const problem = environmentProblem(variables);
+  if (problem !== undefined) throw new UsageError('INVALID_VALUE', `${problem}; ${MISPLACED_DATA}`);
+  const path = flags.config ?? (variables['RAFTD_CONFIG'] || undefined);
   const source = flags.config === undefined ? 'RAFTD_CONFIG' : '--config';
   const file = path === undefined ? undefined : readConfigFile(path, source);
-  const { environment, warnings: ofClient } = withoutClientVariables(cleaned, flags.values, file);
+  const { environment, warnings: ofClient } = withoutClientVariables(variables, flags.values, file);
   const sourced = collectSettings(flags.values, environment, file);
   const given = [...sourced.keys(), ...(file === undefined ? [] : ['config'])];
   const ignored = [...ignoredVariables(environment, given), ...ignoredValues(flags, file)];
@@ -51,24 +57,7 @@ export function loadSettings(flags: Flags, variables: Environment): LoadedSettin
     .filter(({ mayStartNewCluster }) => mayStartNewCluster)
     .map(({ message }) => message);
   try {
-    let settings = checkSettings(sourced, flags.repair);
-    const inUse = directoryInUse(() =>
-      checkSettings(collectSettings(flags.values, variables, file), flags.repair),
-    );
-    if (inUse !== undefined && inUse !== settings.dataDirectory) {
-      const cause = 'a variable has a byte order mark or a carriage return';
-      const [former, own] = [inUse, settings.dataDirectory].map((path) => JSON.stringify(path));
-      if (hasFiles(settings.dataDirectory)) {
-        const both = `${cause}, and both ${former} and ${own} have data`;
-        throw new UsageError('INVALID_VALUE', `${both}; name the right one with --data-dir`);
-      }
-      const move = `move it to ${own} while the node is stopped`;
-      ignored.push({
-        message: `${cause}, which put the data in ${former}; ${move}`,
-        mayStartNewCluster: false,
-      });
-      settings = { ...settings, dataDirectory: inUse };
-    }
+    const settings = checkSettings(sourced, flags.repair);
     if (suspects.length > 0 && startsSingleNodeCluster(settings)) {
       throw new UsageError(
         'SETTING_IGNORED',
@@ -88,25 +77,6 @@ export function loadSettings(flags: Flags, variables: Environment): LoadedSettin
   }
 }
 
-/** The data directory of the settings that `read` returns, if they are valid and it has files. */
-function directoryInUse(read: () => RaftdSettings): string | undefined {
-  try {
-    const { dataDirectory } = read();
-    return hasFiles(dataDirectory) ? dataDirectory : undefined;
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
-}
-
-function hasFiles(directory: string): boolean {
-  try {
-    return readdirSync(directory).some((name) => name !== 'lost+found');
-  } catch {
-    return false;
-  }
-}
-
 function ignoredVariables(environment: Environment, given: readonly string[]): readonly Ignored[] {
   const unknown = unknownVariables(environment).map(({ variable, meant }) => {
     const hint = meant === undefined ? '' : ` (did you mean ${variableOf(meant)}?)`;
@@ -117,9 +87,6 @@ function ignoredVariables(environment: Environment, given: readonly string[]): r
     };
   });
   const misread = Object.entries(environment).flatMap(([variable, value = '']) => {
-    // Of an env file in UTF-16, Node.js keeps little more than the undecodable byte order mark.
-    if (variable.startsWith('\uFFFD\uFFFD'))
-      return [{ message: 'an env file is in UTF-16; save it as UTF-8', mayStartNewCluster: true }];
     if (!/^RAFTD_\w+_DIR$/.test(variable) || !/^["']|\s#/.test(intendedPath(value))) return [];
     const message = `${variable} has quotes or a comment, which become part of the path: ${value}`;
     return [{ message, mayStartNewCluster: false }];

@@ -34,8 +34,8 @@ test.each([
   ['an unknown operation', '{"then":[{"type":"explode"}]}', /one of put, get.*then\[0\]\.type/],
   ['invalid UTF-8', Buffer.from('{"\u00ff"}', 'latin1'), /not UTF-8.*base64/],
   ['no JSON', 'put k v', /not a JSON document.*etcdctl.*txn --help/],
-  ['a trailing comma', '{\n"then": [],\n}', /line 2: remove the trailing comma/],
-  ['a trailing comma in a list', '{"then": [{},]}', /line 1: remove the trailing comma/],
+  ['a trailing comma', '{\n"then": [],\n}', /line \d: Unexpected token/],
+  ['UTF-16', Buffer.from('\ufeff{}', 'utf16le'), /save it as UTF-8, not UTF-16/],
   ['an unknown target', '{"compare":[{"target":"mod"}]}', /target must be one of value, version/],
   ['"guards" twice', `${guard('1').slice(0, -1)},\n"guards":[]}`, /line 2: "guards" appears twice/],
   ['"compare" twice, once escaped', '{"compare":[],"\\u0063ompare":[]}', /"compare" appears twice/],
@@ -63,7 +63,7 @@ test('text, bytes and tokens arrive as they were written', async () => {
   expect((await read(guard('12'))).guards).toEqual([{ election: 'e', token: 12n }]);
 });
 
-test.each(['utf8', 'utf16le'] as const)('%s with a byte order mark is read', async (encoding) => {
-  const { txn } = await read(Buffer.from(`\ufeff${put('\ufeffé')}`, encoding));
+test('UTF-8 with a byte order mark and CRLF is read', async () => {
+  const { txn } = await read(Buffer.from(`\ufeff${put('\ufeffé')}\r\n`));
   expect(txn.then).toEqual([{ type: 'put', key: 'k', value: '\ufeffé' }]);
 });

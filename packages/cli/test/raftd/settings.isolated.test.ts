@@ -43,31 +43,31 @@ function configFile(content: unknown, name = 'raftd.json'): string {
 }
 
 test.each([
-  '\uFEFFRAFTD_PEERS',
-  ' RAFTD_PEERS ',
-  '\uFEFFexport RAFTD_PEERS',
-  '\uFEFF# a\nRAFTD_PEERS',
-])('the variable %j, as a reader of env files may leave it, is RAFTD_PEERS', (name) => {
-  const clean = settingsOf([], { RAFTD_PEERS: THREE, RAFTD_ID: 'n1', RAFTD_DATA_DIR: 'data' });
-  const saved = { [name]: `${THREE}\r`, RAFTD_ID: 'n1\r', RAFTD_DATA_DIR: 'data\r' };
-  expect(settingsOf([], saved)).toEqual(clean);
-  expect(settingsOf([], { ...saved, [name]: 'n1=a:1', RAFTD_PEERS: THREE })).toEqual(clean);
+  [{ '\uFEFFRAFTD_PEERS': THREE }, 'RAFTD_PEERS has a byte order mark'],
+  [{ 'export RAFTD_PEERS': THREE }, 'write RAFTD_PEERS=VALUE'],
+  [{ RAFTD_ID: 'n1\r' }, 'RAFTD_ID ends in a carriage return'],
+  [{ '\uFFFD\uFFFDR': '' }, 'UTF-16'],
+])('the damaged variable %j starts no node', (environment, cause) => {
+  expect(errorOf([], environment).message).toContain(cause);
 });
 
-test('a directory that a misread variable has created stays in use, with a warning', ({ skip }) => {
+test('a directory whose name ends in a carriage return stays reachable', ({ skip }) => {
   skip(process.platform === 'win32', 'needs Unix file names');
   const RAFTD_DATA_DIR = join(scratch, 'saved\r');
   mkdirSync(join(RAFTD_DATA_DIR, 'db'), { recursive: true });
-  expect(loadSettings(parseFlags([], '0.0.0'), { RAFTD_DATA_DIR })).toMatchObject({
-    settings: { dataDirectory: RAFTD_DATA_DIR },
-    warnings: [expect.stringContaining('carriage return')],
-  });
-  mkdirSync(join(scratch, 'saved/db'), { recursive: true });
-  expect(errorOf([], { RAFTD_DATA_DIR }).message).toContain('name the right one');
+  expect(errorOf([], { RAFTD_DATA_DIR }).message).toContain("mv data$'\\r' data");
+  expect(settingsOf(['--data-dir', RAFTD_DATA_DIR]).dataDirectory).toBe(RAFTD_DATA_DIR);
 });
 
-test('an env file in UTF-16 starts no cluster, and a comment in a directory is reported', () => {
-  expect(errorOf([], { '\uFFFD\uFFFDR': '' }).message).toContain('save it as UTF-8');
+test('a config file is read as UTF-8 with a byte order mark and CRLF, but not as UTF-16', () => {
+  const text = '\uFEFFid: n7\r\ndata-dir: /srv/data\r\n';
+  const path = configFile(text, 'saved.yaml');
+  expect(settingsOf(['--config', path])).toEqual(settingsOf(['--id=n7', '--data-dir=/srv/data']));
+  writeFileSync(path, text, 'utf16le');
+  expect(errorOf(['--config', path]).message).toMatch(/saved.yaml: .*UTF-16; save it as UTF-8/);
+});
+
+test('a comment in a directory is reported', () => {
   const { warnings } = loadSettings(parseFlags([], '0.0.0'), { RAFTD_DATA_DIR: '/data # x' });
   expect(warnings).toEqual([expect.stringContaining('RAFTD_DATA_DIR has quotes or a comment')]);
 });
@@ -392,7 +392,7 @@ test.each(['\n- n1=a:1\n- n2=b:2', '\n  n1: a:1\n  n2: b:2'])('peers in YAML: %j
 });
 
 test.each([
-  ['{\n"id": "n1",\n}', /line 2: remove the trailing comma/],
+  ['{\n"id": "n1",\n}', /line \d: Unexpected token/],
   ['datadir: x', /data-dir\?.*without the leading --/],
   ['id: n1\nid: n2', /unique at line 2/],
   ['id: n1\n---\npeers: n1=a:1', /more than one YAML document/],

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { checkObject } from '../arguments/values.js';
+import { environmentProblem } from '../base/environment.js';
 import { invalidArgument } from '../base/errors.js';
 import { environmentOfProcess } from '../base/own-process.js';
 import { SILENT } from '../base/ports.js';
@@ -30,6 +31,8 @@ export async function connectReporting(
   options: ConnectOptions,
 ): Promise<Client> {
   const environment = environmentOfProcess();
+  const problem = environmentProblem(environment);
+  if (problem !== undefined) throw invalidArgument('environment', `is invalid: ${problem}`);
   const endpoints = target ?? environment['RAFTD_ENDPOINTS'];
   if (endpoints === undefined) {
     throw invalidArgument('endpoints', 'must be passed to connect() or set in RAFTD_ENDPOINTS');

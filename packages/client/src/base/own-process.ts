@@ -1,14 +1,14 @@
 /** In the client, only this module, `process-*.ts` and `stop-signals.ts` use `process`. */
 
 import { printableLines } from '@raftd/protocol';
-import { cleanEnvironment, type Environment } from './clean-environment.js';
+import type { Environment } from './environment.js';
 
 /** The exit code after losing a leadership or lock. `raftctl elect` uses the same code. */
 const EXIT_GRANT_LOST = 120;
 
 /** Returns the environment variables, which supply the default endpoints and credentials. */
 export function environmentOfProcess(): Environment {
-  return cleanEnvironment(process.env);
+  return process.env;
 }
 
 /** Kills the process from any thread, even if the main thread is blocked. No effect as PID 1. */

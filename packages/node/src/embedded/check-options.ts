@@ -1,3 +1,4 @@
+import { environmentProblem } from '@raftd/client/internal';
 import { CLUSTER_ID } from '../settings/repair.js';
 import {
   BOOLEAN_KEYS,
@@ -74,6 +75,8 @@ export function checkOptions(options: NodeOptions, environment: Environment): La
     if (text === undefined) throw invalid(camelCase(key), expected);
     values[key] = text;
   }
+  const problem = environmentProblem(environment);
+  if (problem !== undefined) throw new NodeError('INVALID_VALUE', problem);
   checkDefaults(options, environment);
   const { rejoin = false, forceNewCluster = false, fenceAbove } = options;
   return { values, rejoin, forceNewCluster, fenceAbove: fenceAbove?.toString() };

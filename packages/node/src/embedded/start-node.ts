@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import { cleanEnvironment } from '@raftd/client/internal';
 import { loaderFlags } from '../host/plug-n-play.js';
 import { STOP_MAX_MS } from '../host/stop-limit.js';
 import { checkOptions } from './check-options.js';
@@ -38,7 +37,7 @@ export interface EmbeddedNode {
  * @throws A `NodeError`, or the reason of `options.signal`. The node's process has then exited.
  */
 export async function startNode(options: NodeOptions): Promise<EmbeddedNode> {
-  const launch = checkOptions(options, cleanEnvironment(process.env));
+  const launch = checkOptions(options, process.env);
   const { signal, onError = warn, execArgv = [] } = options;
   signal?.throwIfAborted();
   const child = new NodeProcess(launch, execArgv);

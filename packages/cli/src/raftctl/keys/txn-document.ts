@@ -115,5 +115,6 @@ async function readText(file: string): Promise<string> {
   });
   const text = decodeText(content);
   if (text !== undefined) return text;
-  throw new ExitError(EXIT.usage, `${source} is not UTF-8: write binary data as { "base64": "…" }`);
+  const remedy = 'save it as UTF-8, not UTF-16, and write binary data as { "base64": "…" }';
+  throw new ExitError(EXIT.usage, `${source} is not UTF-8: ${remedy}`);
 }
