@@ -13,24 +13,36 @@ const load = (sources) => loadCertificates(readPems(sources));
 test.each([
   ['on one line', one + two],
   ['with CRLF', `${one}\n${two}\n`.replaceAll('\n', '\r\n')],
-  ['indented', `${one}\n${two}`.replace(/^/gm, '    ')],
-  ['with spaces for line breaks', `${one}\n${two}`.replaceAll('\n', ' ')],
+  ['with byte order marks', `\uFEFF${one}\n\uFEFF${two}`],
   ['around a key and comments', `subject=a\n${one}\n${key}# the second\n${two}`],
 ])('two certificates %s are both passed on to OpenSSL', (_, ca) => {
   const { authorities, normalized } = load({ ca });
   expect(fingerprints(authorities)).toEqual(
     fingerprints([one, two].map((pem) => new X509Certificate(pem))),
   );
-  expect(normalized.ca).toBe(authorities.join(''));
+  expect(normalized.ca.replaceAll('\r', '')).toBe(`${one}\n${two}\n`);
 });
 
 test.each([
   ['a cut end', `${one}\n${two.slice(0, -10)}`, /damaged/],
   ['a cut start', `${one}\n${two.slice(3)}`, /damaged/],
   ['a missing line', one.replace(/\n.*/, ''), /damaged/],
+  ['indented lines', `${one}\n${two.replace(/^/gm, '    ')}`, /indented or joined/],
+  ['spaces for line breaks', `${one}\n${two.replaceAll('\n', ' ')}`, /indented or joined/],
+  ['UTF-16', Buffer.from(`\uFEFF${one}`, 'utf16le'), /save it as UTF-8 text, not as UTF-16/],
   ['too many bytes', one.padEnd(2 ** 21 + 1), /at most 2097152 bytes/],
 ])('a CA file with %s is refused', (_, ca, cause) => {
   expect(() => load({ ca })).toThrow(cause);
+});
+
+test.each([
+  ['indented', key.replace(/^/gm, '  '), /indented or joined/],
+  ['joined to a certificate', key.trim() + one, /indented or joined/],
+  ['in UTF-16', Buffer.from(`\uFEFF${key}`, 'utf16le'), /not as UTF-16/],
+  // This key is read, and only then found to belong to another certificate.
+  ['saved on Windows', `\uFEFF${key.replaceAll('\n', '\r\n')}`, /^does not match/],
+])('the error for a key that is %s names the cause', (_, saved, cause) => {
+  expect(() => load({ cert: one, key: saved })).toThrow(cause);
 });
 
 test('mutated PEM text gives a CertificateError, or certificates that OpenSSL reads unchanged', () => {

@@ -1,10 +1,13 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { createSecureContext, type SecureContext } from 'node:tls';
-import { certificateBlocks, privateKeyBlock } from './pem.js';
 
 /** Several times the size of a system's bundle of public CAs. */
 const PEM_BYTES_MAX = 2 * 1024 * 1024;
+
+/** A certificate, with any of the labels that OpenSSL accepts, and its first or last line. */
+const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----[^-]*-----END \1-----/g;
+const BOUNDARY = /-----(BEGIN|END) (TRUSTED |X509 )?CERTIFICATE-----/g;
 
 /** PEM data, or the path of a PEM file. */
 export type PemSource = string | Uint8Array;
@@ -56,13 +59,15 @@ export function isSamePems(one: Pems, other: Pems): boolean {
 export function loadCertificates(pems: Pems): LoadedCertificates {
   const ca = pems.ca === undefined ? undefined : parseCertificates('ca', pems.ca);
   const cert = pems.cert === undefined ? undefined : parseCertificates('cert', pems.cert);
-  const key = pems.key === undefined ? undefined : privateKeyBlock(pems.key);
+  const { key } = pems;
   const chain = cert?.certificates ?? [];
   const [own] = chain;
   if (own !== undefined) {
     if (key === undefined) throw new CertificateError('key', 'is required with a certificate');
-    const parsed = attempt('key', 'is not an unencrypted private key in PEM format', () =>
-      createPrivateKey({ key, passphrase: '' }),
+    const parsed = attempt(
+      'key',
+      `is not an unencrypted private key in PEM format${hintFor(key)}`,
+      () => createPrivateKey({ key, passphrase: '' }),
     );
     const matches = (one: X509Certificate): boolean =>
       attempt('cert', 'has an unusable public key', () => one.checkPrivateKey(parsed));
@@ -107,15 +112,27 @@ function parseCertificates(
   field: Field,
   pem: string,
 ): { readonly text: string; readonly certificates: readonly X509Certificate[] } {
-  const blocks = certificateBlocks(pem);
-  if (blocks === undefined)
+  // OpenSSL stops without an error at a block that it cannot read, so check each one alone.
+  const blocks = (pem.match(CERTIFICATE) ?? []).map((block) => `${block}\n`);
+  if ((pem.match(BOUNDARY) ?? []).length !== 2 * blocks.length)
     throw new CertificateError(field, 'contains a damaged certificate (incomplete, or not Base64)');
   if (blocks.length === 0)
-    throw new CertificateError(field, 'contains no certificate in PEM format');
-  const certificates = attempt(field, 'contains a damaged certificate', () =>
-    blocks.map((block) => new X509Certificate(block)),
+    throw new CertificateError(field, `contains no certificate in PEM format${hintFor(pem)}`);
+  const certificates = blocks.map((block) =>
+    attempt(
+      field,
+      `contains a damaged certificate${hintFor(block)}`,
+      () => new X509Certificate(block),
+    ),
   );
   return { text: blocks.join(''), certificates };
+}
+
+/** The likely reason why OpenSSL cannot read the text, with its remedy. Empty if none is known. */
+function hintFor(pem: string): string {
+  if (pem.includes('\0')) return '; save it as UTF-8 text, not as UTF-16 or DER';
+  const isMisplaced = /[^\n\uFEFF]-----(BEGIN|END) /.test(pem);
+  return isMisplaced ? '; its lines are indented or joined, so restore the original lines' : '';
 }
 
 /** Runs `action`, and turns any exception into a `CertificateError` that states `problem`. */
