@@ -18,9 +18,22 @@ function escaped(control: string): string {
   return `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** A key's bytes as text, or as `base64:…` if they are not valid UTF-8. */
+/** A string if the bytes are valid UTF-8, otherwise `{ "base64": … }`. */
+export type JsonBytes = string | { readonly base64: string };
+
+export function jsonBytes(bytes: Uint8Array): JsonBytes {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const text = buffer.toString();
+  return buffer.equals(Buffer.from(text)) ? text : { base64: buffer.toString('base64') };
+}
+
+/** Formats bytes as text if they are valid UTF-8, otherwise as `base64:…`. */
+export function formatBytes(bytes: Uint8Array): string {
+  const json = jsonBytes(bytes);
+  return typeof json === 'string' ? json : `base64:${json.base64}`;
+}
+
+/** Like `formatBytes`, for a key with one character for each byte. */
 export function keyText(key: string): string {
-  const bytes = Buffer.from(key, 'latin1');
-  const text = bytes.toString();
-  return bytes.equals(Buffer.from(text)) ? text : `base64:${bytes.toString('base64')}`;
+  return formatBytes(Buffer.from(key, 'latin1'));
 }

@@ -3,6 +3,7 @@ import { dirname, join, posix } from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { keepModuleUrls, toAscii } from './bundle-raftctl.js';
 import { sharedWorker } from './inline-worker.js';
+import { licensesOf } from './licenses.js';
 
 // These paths are relative to packages/ or dist/.
 const SERVER = 'node/dist/server.cjs';
@@ -13,12 +14,15 @@ const PROGRAMS = Object.entries({
   embedded: 'node/dist/embedded/raftd-node.cjs',
 });
 
-/** Leaves every package other than `@raftd/*` out of the bundle. */
+/**
+ * Leaves the libraries out of the bundle, except `leven`. It is an ES module, which Node.js 22
+ * cannot `require` before 22.12.
+ */
 const EXTERNAL_LIBRARIES: Plugin = {
   name: 'external-libraries',
   setup(plugin) {
     plugin.onResolve({ filter: /^[^.]/ }, ({ path }) =>
-      path.startsWith('@raftd/') ? undefined : { external: true },
+      path.startsWith('@raftd/') || path === 'leven' ? undefined : { external: true },
     );
   },
 };
@@ -45,7 +49,7 @@ export async function bundleRaftd(root: string): Promise<void> {
 
 async function bundle(root: string, file: string, input: BuildOptions): Promise<void> {
   const outfile = join(root, 'packages', file);
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     bundle: true,
     platform: 'node',
     format: 'cjs',
@@ -54,9 +58,12 @@ async function bundle(root: string, file: string, input: BuildOptions): Promise<
     ...input,
     outfile,
     write: false,
+    metafile: true,
     banner: { js: '"use strict";' },
     logOverride: { 'empty-import-meta': 'error' },
     plugins: [EXTERNAL_LIBRARIES, sharedWorker(dirname(file)), keepModuleUrls(dirname(outfile))],
   });
   for (const { path, text } of outputFiles) writeFileSync(path, toAscii(text));
+  const licenses = licensesOf(root, Object.keys(metafile.inputs));
+  if (licenses !== '') writeFileSync(outfile.replace(/cjs$/, 'LICENSES.txt'), licenses);
 }

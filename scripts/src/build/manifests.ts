@@ -25,7 +25,7 @@ export const BUNDLED: readonly string[] = ['client', 'fencing', 'testing'];
  * Libraries that `raftd` loads only from its own bundles, so users need not install them. The
  * workspace packages list them as dependencies, so that the audit covers them.
  */
-const ONLY_BUNDLED: readonly string[] = ['preact', 'string-width'];
+const ONLY_BUNDLED: readonly string[] = ['leven', 'preact', 'string-width'];
 
 /** Subpaths that only other workspace packages use. */
 const INTERNAL = /\/internal(\/|$)/;

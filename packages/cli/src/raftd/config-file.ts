@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { type Key, KEYS, type RawSettings, settingText } from '@raftd/node/internal';
 import { intendedPath, UsageError } from '@raftd/node/internal/values';
+import { closestMatch } from 'leven';
 import type * as Yaml from 'yaml';
 import { decodeText, type ParsedDocument, parseJson, type RepeatedKey } from '../json-text.js';
-import { suggestion } from './suggestion.js';
 
 export interface ConfigFile {
   readonly path: string;
@@ -29,7 +29,7 @@ export function readConfigFile(path: string, source: string): ConfigFile {
       const hint =
         flat.length > 0
           ? `; the file has no sections, so write ${flat.join(', ')} at the top level`
-          : `${suggestion(name, KEYS)}; keys are flag names without the leading --`;
+          : `${suggestion(name)}; keys are flag names without the leading --`;
       throw new UsageError('UNKNOWN_KEY', `${name} in ${path}: unknown key${hint}`);
     }
     const text = settingText(key, value);
@@ -40,6 +40,12 @@ export function readConfigFile(path: string, source: string): ConfigFile {
     values[key] = text;
   }
   return { path, values, repeated };
+}
+
+/** Names the most similar key, if at least half of a short name matches. */
+function suggestion(name: string): string {
+  const key = closestMatch(name, KEYS, { maxDistance: Math.min(3, Math.floor(name.length / 2)) });
+  return key === undefined ? '' : ` (did you mean ${key}?)`;
 }
 
 function isMap(value: unknown): value is object {

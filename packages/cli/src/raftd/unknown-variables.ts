@@ -1,5 +1,5 @@
 import { type Environment, KEYS, variableOf } from '@raftd/node/internal';
-import { editDistance } from './suggestion.js';
+import leven from 'leven';
 
 const SETTINGS: readonly string[] = [...KEYS, 'config'];
 
@@ -41,5 +41,5 @@ function resembles(name: string, key: string): boolean {
   // Require an exact match for `id`, because PID and UID differ from it by one letter.
   if (key === 'id') return name === 'id' || name === 'nodeid';
   const sorted = (word: string): string => [...word].sort().join('');
-  return editDistance(name, key) <= 1 || sorted(name) === sorted(key) || name.startsWith(key);
+  return leven(name, key) <= 1 || sorted(name) === sorted(key) || name.startsWith(key);
 }

@@ -1,6 +1,6 @@
+import { jsonBytes } from '@raftd/protocol';
 import { expect, test } from 'vitest';
 
-import { jsonBytes } from '../../src/raftctl/output/bytes.js';
 import { type Output, type OutputFormat, outputTo } from '../../src/raftctl/output/output.js';
 
 /** Runs `use` and returns what it wrote. `isTTY` selects a simulated terminal or pipe. */

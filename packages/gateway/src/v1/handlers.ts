@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer';
 import { createHash, randomBytes } from 'node:crypto';
 import { RaftdError } from '@raftd/client';
 import { workMs } from '@raftd/client/internal';
@@ -7,6 +6,7 @@ import {
   byteString,
   type CampaignId,
   type FencingToken,
+  jsonBytes,
   type LeaseId,
   type Operation,
 } from '@raftd/protocol';
@@ -121,7 +121,7 @@ async function leader(
   if (record?.leader === undefined) return { leader: null, revision };
   const { candidate, token, metadata, ending } = record.leader;
   return {
-    leader: { candidate, token: String(token), metadata: fromBytes(metadata), ending },
+    leader: { candidate, token: String(token), metadata: jsonBytes(metadata), ending },
     revision,
   };
 }
@@ -169,14 +169,9 @@ async function read({ backend }: Call, { key }: Requests['read']): Promise<objec
     type: 'get',
     key: byteString(toBuffer(key)),
   });
-  return { value: record === undefined ? null : fromBytes(record.value), revision };
+  return { value: record === undefined ? null : jsonBytes(record.value), revision };
 }
 
 function toBuffer(bytes: Bytes): Buffer {
   return typeof bytes === 'string' ? Buffer.from(bytes) : Buffer.from(bytes.base64, 'base64');
-}
-
-function fromBytes(bytes: Uint8Array): Bytes {
-  const buffer = Buffer.from(bytes);
-  return isUtf8(buffer) ? buffer.toString() : { base64: buffer.toString('base64') };
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { damaged } from '../storage-error.js';
-import { crc32c } from './crc32c.js';
+import crc32c from 'crc-32/crc32c.js';
 import { TableFile } from './table-file.js';
 
 /**
@@ -81,7 +81,8 @@ function readBlock(table: TableFile, { at, length }: Handle): Buffer | undefined
   const bytes = table.read(at, length + BLOCK_END_BYTES);
   if (bytes === undefined) return undefined;
   const masked = (bytes.readUInt32LE(length + 1) - 0xa282ead8) >>> 0;
-  const isSame = crc32c(bytes.subarray(0, length + 1)) === ((masked << 15) | (masked >>> 17)) >>> 0;
+  const isSame =
+    crc32c.buf(bytes.subarray(0, length + 1), 0) === ((masked << 15) | (masked >>> 17));
   return isSame ? bytes.subarray(0, length) : undefined;
 }
 

@@ -23,10 +23,6 @@ export function closeCode(code: ErrorCode): number {
 
 /** The error code and message, truncated to fit a close frame. */
 export function closeReason(error: ErrorBody): string {
-  const encoded = Buffer.from(`${error.code}: ${error.message}`, 'utf8');
-  if (encoded.length <= REASON_BYTES_MAX) return encoded.toString('utf8');
-  let end = REASON_BYTES_MAX;
-  // Do not cut inside a UTF-8 character: 10xxxxxx is a continuation byte.
-  while (end > 0 && ((encoded[end] ?? 0) & 0xc0) === 0x80) end -= 1;
-  return encoded.toString('utf8', 0, end);
+  const text = `${error.code}: ${error.message}`;
+  return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(REASON_BYTES_MAX)).read);
 }

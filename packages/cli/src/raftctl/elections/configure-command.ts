@@ -1,10 +1,9 @@
 import type { Election } from '@raftd/client';
 import { DEFAULT_SETTINGS } from '@raftd/coordinator';
-import { bytesOf, type ElectionSettings, utf8ByteString } from '@raftd/protocol';
+import { bytesOf, type ElectionSettings, formatBytes, utf8ByteString } from '@raftd/protocol';
 import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';
-import { formatBytes } from '../output/bytes.js';
 import { ExitError } from '../exit.js';
 import { durationWithin, wholeNumber } from '../arguments/option-values.js';
 import type { Output } from '../output/output.js';

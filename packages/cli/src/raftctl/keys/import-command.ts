@@ -2,10 +2,9 @@ import { readSecretFile } from '@raftd/client/internal';
 import type { CopiedAuth, ImportPhase, ImportResult, SourceOptions } from '@raftd/gateway/import';
 import { parseHostPort } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
-import { printable } from '@raftd/protocol';
+import { formatBytes, jsonBytes, printable } from '@raftd/protocol';
 
 import { EXIT } from '../../exit-codes.js';
-import { jsonBytes, formatBytes } from '../output/bytes.js';
 import { ExitError } from '../exit.js';
 import { ProgressBar } from '../output/progress.js';
 import { type GlobalOptions, withSession } from '../session/session.js';

@@ -1,7 +1,7 @@
 import type { Client, KeyRange, KeyValue } from '@raftd/client';
+import { formatBytes } from '@raftd/protocol';
 import { type Command, Option } from 'commander';
 
-import { formatBytes } from '../output/bytes.js';
 import { wholeNumber } from '../arguments/option-values.js';
 import { keyOrPrefix, keyRange, type PrefixFlag } from '../arguments/kv-arguments.js';
 import type { LongList } from '../output/long-list.js';

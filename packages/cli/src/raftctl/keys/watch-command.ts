@@ -1,8 +1,8 @@
+import { formatBytes, jsonBytes } from '@raftd/protocol';
 import type { Command } from 'commander';
 
 import type { WatchEvent, WatchProgress } from '@raftd/client';
 
-import { jsonBytes, formatBytes } from '../output/bytes.js';
 import { keyOrPrefix, keyRange, type PrefixFlag } from '../arguments/kv-arguments.js';
 import { jsonRecord } from '../output/records.js';
 import { type GlobalOptions, withStream } from '../session/session.js';

@@ -1,5 +1,4 @@
-import { printable, printableLines } from '@raftd/protocol';
-import { formatBytes } from './bytes.js';
+import { formatBytes, printable, printableLines } from '@raftd/protocol';
 import { LongList } from './long-list.js';
 import { type Cell, type Table, table } from './table.js';
 import type { OutputFormat, Sink } from './sink.js';

@@ -1,17 +1,17 @@
-import type {
-  ElectionHistory,
-  ElectionRecord,
-  ElectionSettings,
-  HandOver,
-  HolderRecord,
-  KeyRecord,
-  LeaderRecord,
-  LeaseRecord,
-  PastLeader,
+import {
+  type ElectionHistory,
+  type ElectionRecord,
+  type ElectionSettings,
+  type HandOver,
+  type HolderRecord,
+  type JsonBytes,
+  jsonBytes,
+  type KeyRecord,
+  type LeaderRecord,
+  type LeaseRecord,
+  type PastLeader,
 } from '@raftd/protocol';
 import { bytesOf } from '@raftd/protocol';
-
-import { type JsonBytes, jsonBytes } from './bytes.js';
 
 // The field names of `-o json` are part of the public API.
 
