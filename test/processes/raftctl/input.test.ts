@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
 import { allocatePorts } from '@raftd/scripts';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { run, SharedCluster, startRaftctl } from '../../src/index.js';
 
@@ -26,6 +26,17 @@ test.each(['put "$bad" v', 'put k "$bad"', 'lock x -- echo "$bad"'])(
     expect([status, String(stderr)]).toEqual([2, expect.stringContaining('not valid UTF-8')]);
   },
 );
+
+test.each([
+  ['\uFEFFRAFTD_API_TOKEN', 'secret', 'RAFTD_API_TOKEN has a byte order mark'],
+  ['RAFTD_API_TOKEN', 'secret\r', 'RAFTD_API_TOKEN ends in a carriage return'],
+])('the variable %j=%j is a usage error that shows no secret', async (name, value, cause) => {
+  vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { code, stderr } = await shared.raftctl(['put', 'damaged', 'v']);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(cause)]);
+  expect(stderr).not.toContain('secret');
+});
 
 test.runIf(process.platform === 'linux')('a real U+FFFD is stored and listed', async () => {
   expect((await shared.raftctl(['put', '日本\ufffd', ''])).code).toBe(0);
