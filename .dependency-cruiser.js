@@ -21,7 +21,10 @@ const LAYERS = {
     types: ['server'],
     values: ['queues', 'raft', 'coordinator', 'protocol', 'jobs', 'transport', 'dashboard'],
   },
-  testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
+  testing: {
+    types: ['raft'],
+    values: ['coordinator', 'protocol', 'jobs', 'storage', 'server', 'client'],
+  },
   node: {
     values: [
       'raft',

@@ -496,6 +496,9 @@ importers:
       '@raftd/coordinator':
         specifier: workspace:*
         version: link:../coordinator
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../jobs
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
