@@ -155,8 +155,8 @@ function blockedWaitText({ last, waitsAfter, running }: JobRecord, nowMs: number
   const leftMs = (last?.endedAtMs ?? 0) + BLOCKED_WAIT_MS - nowMs;
   if (waitsAfter !== last?.id || running !== undefined || leftMs <= 0) return [];
   return [
-    `the job waits another ${durationText(leftMs)} for attempts that have blocked their workers, and ` +
-      'fails the tick if they have not ended by then; skip the tick to go on now',
+    `the job waits another ${durationText(leftMs)} for attempts that have blocked their ` +
+      'workers, and fails the tick if they have not ended by then; skip the tick to go on now',
   ];
 }
 
@@ -234,7 +234,8 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
   if (situation.isNameTaken) return ['no-worker', nameTakenText(job.worker ?? '')];
   const runMs = situation.nowMs - (running?.startedAtMs ?? situation.nowMs);
   if (isOverdue && running !== undefined && runMs >= OVERDUE_AFTER_MS) {
-    const stuck = `${attemptText(running, situation)} has been running for ${durationText(runMs)}${also}`;
+    const attempt = attemptText(running, situation);
+    const stuck = `${attempt} has been running for ${durationText(runMs)}${also}`;
     return [job.failing ? 'failing' : 'stuck', stuck];
   }
   if (job.failing && (!isOverdue || isFailure(job.lastResult) || job.lastResult === 'interrupted'))

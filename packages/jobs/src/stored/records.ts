@@ -136,7 +136,7 @@ export interface JobRecord extends ScheduleState {
     | undefined;
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
-  /** The `id` of the run after which the leader waits for blocked attempts (see `BLOCKED_WAIT_MS`). */
+  /** The `id` of the run after which the leader waits for blocked attempts. */
   readonly waitsAfter?: number | undefined;
   /** When the last successful run ended. */
   readonly succeededAtMs?: number | undefined;

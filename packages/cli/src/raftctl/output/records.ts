@@ -1,17 +1,17 @@
 import {
+  bytesOf,
   type ElectionHistory,
   type ElectionRecord,
   type ElectionSettings,
   type HandOver,
   type HolderRecord,
-  type JsonBytes,
   jsonBytes,
+  type JsonBytes,
   type KeyRecord,
   type LeaderRecord,
   type LeaseRecord,
   type PastLeader,
 } from '@raftd/protocol';
-import { bytesOf } from '@raftd/protocol';
 
 // The field names of `-o json` are part of the public API.
 
