@@ -41,9 +41,11 @@ export {
 export { type Change, finished, withOpenTicks, withRetryPending } from './stored/record-changes.js';
 export {
   encodeRequest,
+  HISTORY_KEY,
   HISTORY_SIZE,
   historyKey,
   historyPrefix,
+  isJobName,
   isTriggers,
   JOB_PREFIX,
   type JobHistoryEntry,
@@ -101,8 +103,8 @@ export {
   fullHistory,
   type JobElection,
   type JobState,
-  type JobStatus,
   jobStatus,
+  type JobStatus,
   missingText,
   nameTakenText,
   neverRanText,

@@ -1,8 +1,10 @@
 import type { ByteString, KeyRecord, State } from '@raftd/coordinator';
 import {
   hasStaleSummary,
+  HISTORY_KEY,
   HISTORY_SIZE,
   historyKey,
+  isJobName,
   JOB_PREFIX,
   type JobElection,
   type JobHistoryEntry,
@@ -23,8 +25,6 @@ import { scan } from './scan.js';
  * permission can store one.
  */
 export const VALUE_BYTES_MAX: number = 64 * 1024;
-const NAME_CHARS_MAX = 256;
-const HISTORY_KEY = /#history\/(\d\d|outcomes|schedules)$/;
 
 /** A job's parsed record, and the key under which it is stored. */
 export interface StoredJob {
@@ -45,8 +45,8 @@ export function storedJob(state: State, stored: KeyRecord): StoredJob | undefine
   if (!parsed.has(stored)) {
     const { key, value } = stored;
     const name = Buffer.from(key.slice(JOB_PREFIX.length), 'latin1').toString();
-    const isName = name !== '' && name.length <= NAME_CHARS_MAX;
-    const record = isName && value.length <= VALUE_BYTES_MAX ? parseRecord(value) : undefined;
+    const record =
+      isJobName(name) && value.length <= VALUE_BYTES_MAX ? parseRecord(value) : undefined;
     const job = record && { name, key, record };
     const current =
       job && hasStaleSummary(job.record) && withCurrentSummary(storedKeys(state, job));

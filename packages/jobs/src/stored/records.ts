@@ -6,7 +6,11 @@ import { parseTime, type StoredSchedule } from '../timing/local-time.js';
 export const JOB_PREFIX = 'schedule/';
 /** The number of history entries kept for each job. */
 export const HISTORY_SIZE = 100;
+/** Matches the keys of a job's history, outcomes and schedules. */
+export const HISTORY_KEY: RegExp = /#history\/(\d\d|outcomes|schedules)$/;
+const NAME_CHARS_MAX = 256;
 
+export const isJobName = (name: string): boolean => name !== '' && name.length <= NAME_CHARS_MAX;
 export const recordKey = (name: string): string => `${JOB_PREFIX}${name}`;
 export const historyPrefix = (name: string): string => `${recordKey(name)}#history/`;
 export const requestPrefix = (name: string): string => `${recordKey(name)}#request/`;

@@ -1,6 +1,8 @@
 import {
   hasStaleSummary,
+  HISTORY_KEY,
   historyPrefix,
+  isJobName,
   JOB_PREFIX,
   type JobElection,
   type JobRecord,
@@ -103,8 +105,6 @@ export async function readElection(
   }
 }
 
-const NAME_CHARS_MAX = 256;
-const HISTORY_KEY = /#history\/(\d\d|outcomes|schedules)$/;
 const JOBS_AT_ONCE = 100;
 
 /** Lists the jobs that the user may read. Rejects with PERMISSION_DENIED if it may read none. */
@@ -145,7 +145,7 @@ async function jobsUnder(
       const name = stored.keyText.slice(JOB_PREFIX.length);
       const owner = /^(.*)#request\/[^/]*$/s.exec(name)?.[1];
       if (owner !== undefined) requests.set(owner, [...(requests.get(owner) ?? []), stored]);
-      const isName = name !== '' && name.length <= NAME_CHARS_MAX && !HISTORY_KEY.test(name);
+      const isName = isJobName(name) && !HISTORY_KEY.test(name);
       const record = isName ? parseRecord(stored.value) : undefined;
       if (record !== undefined) records.set(name, record);
     }
