@@ -46,8 +46,8 @@ const STEPS: readonly Step[] = [
   {
     name: 'unused',
     // The second run finds package sources that only tests use.
-    commands: [[KNIP], [KNIP, '--production']],
-    hint: 'unused files and undeclared dependencies; see knip.json',
+    commands: [[KNIP], [KNIP, '--production', '--include', 'files,unlisted']],
+    hint: 'unused files and exports, and undeclared dependencies; see knip.json',
   },
   {
     name: 'package',
