@@ -137,7 +137,7 @@ export function certificateLayouts(ssl: OpenSsl, root: Issued): Layouts {
 }
 
 function vault({ ca, chain, key, leaf, middle, other, good }: Parts): Layouts {
-  const bundle = key.trim() + chain.trim();
+  const bundle = key + chain.trim();
   return {
     'Vault: fields without a final newline': {
       ca: ca.trim(),
@@ -174,6 +174,7 @@ function certManager({ ssl, ca, chain, key, middle, good, node }: Parts): Layout
       ca: ca.replace(/^/gm, '  '),
       cert: chain.replace(/^/gm, '  '),
       key: key.replace(/^/gm, '  '),
+      cause: /indented or joined/,
     },
     'cert-manager: intermediate in ca.crt': { ca: middle.cert, cert: chain, key, cause: NO_ROOT },
     'cert-manager: no common name': node({ subject: '/' }, /must name this node/),

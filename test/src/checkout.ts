@@ -11,7 +11,7 @@ interface Entry {
   readonly default: string;
 }
 
-const PUBLIC = /^@raftd\/(client|fencing|node|testing)(?!.*\/(internal|job-records))/;
+const PUBLIC = /^@raftd\/(client|fencing|node|testing)(?!.*\/internal)/;
 
 /** A built copy of the repository: the working tree, or an earlier commit. */
 export class Checkout {

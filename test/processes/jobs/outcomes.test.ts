@@ -2,7 +2,7 @@
 // asked with what ran. Older workers are the built releases.
 
 import * as current from '@raftd/client';
-import { encodeOutcomes, withEntry } from '@raftd/client/job-records';
+import { encodeOutcomes, withEntry } from '@raftd/jobs';
 import { startCluster } from '@raftd/scripts';
 import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';

@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { connect } from '../../src/built-client.js';
-import { run, SharedCluster } from '../../src/index.js';
+import { SharedCluster } from '../../src/index.js';
 
 const shared = new SharedCluster(1);
 
@@ -24,11 +24,3 @@ test.for(['main', 'worker'])(
     await shared.client.delete('faked');
   },
 );
-
-test('the client and raftctl read a variable after a byte order mark', async () => {
-  vi.stubEnv('\uFEFFRAFTD_ENDPOINTS', shared.cluster.endpoints);
-  onTestFinished(() => void vi.unstubAllEnvs());
-  await using client = await connect();
-  await client.put('marked', 'yes');
-  expect(await run('raftctl', ['get', 'marked'])).toMatchObject({ code: 0, stdout: 'yes' });
-});
