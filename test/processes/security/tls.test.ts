@@ -126,9 +126,11 @@ test.each([
   ['other', 'other', 403],
 ])('/peer/standing answers the certificate %s for the id %s with %d', async (file, id, status) => {
   const url = `https://${cluster.address('n1')}/peer/standing`;
-  const empty = { listed: [], peers: [], clusters: [], hasLeader: false };
+  const empty = { listed: [], peers: [], clusters: [] };
   const sent = request(url, { ...readPems(certificates.of(file)), method: 'POST', agent: false });
-  sent.end(JSON.stringify({ id, address: 'a:1', name: 'raftd', ...empty }));
+  const caller = { id, address: 'a:1', name: 'raftd', hasLeader: false };
+  const call = { ...caller, isMember: false, run: 'test', isCallback: true };
+  sent.end(JSON.stringify({ ...caller, ...empty, call }));
   const [response] = await once(sent, 'response');
   sent.on('error', () => undefined);
   expect(response.resume().statusCode).toBe(status);
