@@ -9,7 +9,7 @@ import { startRaftd } from './systems/raftd.js';
 const CLIENTS = 20;
 
 /** The row titles of the `elections` result table. */
-export const ELECTIONS = {
+const ELECTIONS = {
   held: 'Elections held before the failover',
   lost: 'Lost, according to their holders',
   ended: 'Grants ended, according to the cluster',

@@ -23,7 +23,7 @@ export function workload(
 export const PUT_ONE: NamedWorkload = workload('Put, 1 in flight', 'put', 1);
 export const PUT_MANY: NamedWorkload = workload('Put, 1,000 in flight', 'put', 1_000);
 export const PUT_CONNECTIONS: NamedWorkload = workload('Put, 256 connections', 'put', 256, 256);
-export const GET: NamedWorkload = workload('Linearizable get, 1 in flight', 'get', 1, 1, 64);
+const GET: NamedWorkload = workload('Linearizable get, 1 in flight', 'get', 1, 1, 64);
 const GET_LEASE: NamedWorkload = {
   ...GET,
   title: 'Linearizable get with `--reads lease`',
@@ -38,7 +38,7 @@ export const LOCK_NEW_NAMES: NamedWorkload = workload(
   0,
 );
 export const HANDOVER: NamedWorkload = workload('Lock handover', 'handover', 8, 8, 0);
-export const RENEW: NamedWorkload = workload('Lease renewal, 64 in flight', 'renew', 64, 1, 0);
+const RENEW: NamedWorkload = workload('Lease renewal, 64 in flight', 'renew', 64, 1, 0);
 
 /**
  * The workloads in running order. The one with new lock names is last, because it leaves state

@@ -1,2 +1,1 @@
-export type { ExitCodes } from './exit-codes.js';
 export { EXIT } from './exit-codes.js';

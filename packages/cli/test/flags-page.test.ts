@@ -43,8 +43,8 @@ function section(command) {
 }
 
 test('docs/reference/flags.md matches the commands', async () => {
-  const raftctl = allCommands(makeProgram(new StandardOutput(), () => ''));
+  const raftctl = allCommands(makeProgram(new StandardOutput()));
   const commands = raftctl.filter((it) => it.commands.length === 0 || it.parent === null);
-  const page = HEADER + [makeCommand('0'), ...commands].map(section).join('');
+  const page = HEADER + [makeCommand(), ...commands].map(section).join('');
   await expect(page).toMatchFileSnapshot('../../../docs/reference/flags.md');
 });

@@ -4,7 +4,7 @@ import { allCommands, makeProgram } from '../src/raftctl/program/program.js';
 import { makeCommand, parseFlags } from '../src/raftd/flags.js';
 import { loadSettings } from '../src/raftd/load-settings.js';
 
-const raftctl = makeProgram(new StandardOutput(), () => '');
+const raftctl = makeProgram(new StandardOutput());
 
 function helpOf(command) {
   let text = '';
@@ -13,7 +13,7 @@ function helpOf(command) {
 }
 
 test.each([
-  ['raftd', makeCommand('0')],
+  ['raftd', makeCommand()],
   ['raftctl', raftctl],
 ])('no group in the help of %s has more than eight entries', (_, command) => {
   const sizes = helpOf(command)
@@ -29,9 +29,9 @@ test('subcommands come before the global options', () => {
 });
 
 test('the example for one machine gives each node its own port and directory', () => {
-  const nodes = helpOf(makeCommand('0'))
+  const nodes = helpOf(makeCommand())
     .match(/--id .*127\.0\.0\.1.*/g)
-    .map((line) => loadSettings(parseFlags(line.split(' '), '0'), {}).settings);
+    .map((line) => loadSettings(parseFlags(line.split(' ')), {}).settings);
   for (const key of ['advertise', 'dataDirectory'])
     expect(new Set(nodes.map((node) => node[key])).size).toBe(3);
 });
@@ -43,5 +43,5 @@ test.each([
   ['--peers n1=a:1, --data-dir My Data', '"Data": raftd takes only flags'],
   ['start', '"start": raftd takes only flags'],
 ])('raftd %s says what to change', (line, advice) => {
-  expect(() => parseFlags(line.split(' '), '0')).toThrow(advice);
+  expect(() => parseFlags(line.split(' '))).toThrow(advice);
 });

@@ -1,5 +1,5 @@
 /** Signals a bug in raftd. Never catch it: the node must stop. */
-export class AssertionError extends Error {
+class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 

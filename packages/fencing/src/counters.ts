@@ -18,7 +18,7 @@ export interface FenceCounts {
 export type Outcome = 'raised' | 'held' | 'unfenced' | RefusalCode;
 
 /** Locks beyond this number are counted only in the total. */
-export const MAX_COUNTED_LOCKS = 1000;
+const MAX_COUNTED_LOCKS = 1000;
 
 /** Counts the calls that a fencing token check accepted and refused, per lock and in total. */
 export class Counters {

@@ -1,7 +1,7 @@
 import { FenceError } from './fence-error.js';
 
 /** The limit on writes that wait for one database. */
-export const MAX_WAITING = 10_000;
+const MAX_WAITING = 10_000;
 
 interface Queue {
   /** The number of calls that are queued or running. */

@@ -225,7 +225,7 @@ const memberChange = fc.oneof(
   variant('promote', { id: name }),
 );
 
-export const request = as<ClientRequest>(
+const request = as<ClientRequest>(
   fc.oneof(
     commandRequest,
     variant('query', {
@@ -530,4 +530,4 @@ export const snapshotPart = as<SnapshotPart>(
   ),
 );
 
-export const anyKey: Arbitrary<ByteString> = bound;
+const anyKey: Arbitrary<ByteString> = bound;

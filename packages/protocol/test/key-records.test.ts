@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import {
   decodeHistory,
   decodeHistoryInSteps,
-  encodeHistory,
   encodeHistoryInSteps,
   encodeServerFrame,
   encodeSnapshotPart,
@@ -85,7 +84,7 @@ test('a block of history has the bytes that msgpackr gives it', () => {
   );
   const changes = fc.record({ revision: natural, events: fc.array(event, { maxLength: 3 }) });
   const property = fc.property(fc.array(changes, { maxLength: 20 }), (block) => {
-    const bytes = encodeHistory(block);
+    const bytes = encodeHistoryInSteps(block).next().value;
     expect(hex(bytes)).toBe(hex(pack(block.map((one) => packChanges({ ...one, more: false })))));
     expect(decodeHistory(bytes).ok).toBe(true);
     const changes = block.map((one, at) => ({ ...one, more: at % 2 === 0 }));

@@ -13,7 +13,7 @@ import {
  * Memory per loaded entry in addition to its payload, measured on Node 20. It counts towards the
  * log's size. Otherwise a log of many small entries would take longer to replay.
  */
-export const ENTRY_OVERHEAD_BYTES = 192;
+const ENTRY_OVERHEAD_BYTES = 192;
 
 /** The position before the first entry of a log that has never been compacted. */
 export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };

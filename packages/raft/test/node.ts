@@ -191,7 +191,7 @@ function writeTo(disk: Disk, { truncateFrom, start, entries }: LogWrite): void {
   disk.entries.push(...entries);
 }
 
-export function describeLog(entries: readonly Entry[]): string {
+function describeLog(entries: readonly Entry[]): string {
   return entries.map((one) => `${one.index}/${one.term}`).join(' ');
 }
 

@@ -16,7 +16,6 @@ export type {
   SnapshotFetchOptions,
   SnapshotResult,
   SnapshotStream,
-  StateMachine,
   Storage,
   Timers,
 } from './ports.js';
@@ -28,8 +27,7 @@ export type {
   StateRestore,
   StateSnapshot,
 } from './snapshots/snapshot-ports.js';
-export type { FrozenState } from './snapshots/frozen-state.js';
-export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';
+export type { DialClient } from './ports.js';
 export type { Login } from './auth/logins.js';
 export type { HistoryBlock, HistoryStore } from './history/history-ports.js';
 export type { Health } from './health/node-health.js';

@@ -22,7 +22,7 @@ import { TestDisk } from './test-disk.js';
 import { TestFetch } from './test-fetch.js';
 import { TestMachine } from './test-machine.js';
 
-export const START_WALL_MS = 1_700_000_000_000;
+const START_WALL_MS = 1_700_000_000_000;
 
 export interface TestNode {
   readonly id: NodeId;

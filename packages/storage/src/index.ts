@@ -3,7 +3,7 @@ export { copyContent } from './directory/copy.js';
 export { makeDirectory } from './directory/directory.js';
 export { diskError } from './disk-error.js';
 export { MemoryStore } from './memory-store.js';
-export type { LevelStorageOptions, OpenStorage } from './open.js';
+export type { OpenStorage } from './open.js';
 export { openLevelStorage } from './open.js';
 export { syncDirectory } from './platform.js';
 export type { SeedOptions } from './directory/seed.js';

@@ -1,6 +1,5 @@
 // Runs a node for the playground, with the flags of raftd and a network that can be partitioned.
 
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { EXIT } from '@raftd/cli';
 import { describeExit, exitReason } from '@raftd/cli/exit-reason';
@@ -15,7 +14,6 @@ import {
   openStderr,
   runNode,
 } from '@raftd/node/internal';
-import { readManifest } from '../build/manifests.js';
 import { partitioned } from './partitioned-network.js';
 
 const output = new LogOutput(openStderr());
@@ -33,7 +31,6 @@ const flags = parseArgs({ options }).values;
 const settings = checkSettings(collectSettings(flags, process.env, undefined), NO_REPAIR);
 const node = await runNode(settings, {
   log: makeLogger(settings, output),
-  version: readManifest(fileURLToPath(new URL('../../..', import.meta.url))).version,
   certificates: settings.tls && (await NodeCertificates.load(settings, settings.tls)),
   wrapNetwork: (network) => partitioned(network, settings),
   fatal,

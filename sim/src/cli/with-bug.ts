@@ -33,7 +33,7 @@ export async function runWithBug(id: string, args: readonly string[]): Promise<n
 }
 
 /** Removes `--bug ID`, which only the parent process handles. */
-export function withoutBug(args: readonly string[]): readonly string[] {
+function withoutBug(args: readonly string[]): readonly string[] {
   const at = args.indexOf('--bug');
   if (at === -1) return args.filter((arg) => !arg.startsWith('--bug='));
   return [...args.slice(0, at), ...args.slice(at + 2)];

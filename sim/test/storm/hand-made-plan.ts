@@ -8,7 +8,7 @@ import type {
 import type { StormEvent, StormObserver } from '../../src/harnesses/storm/events.js';
 import { calmProfile } from '../../src/harnesses/directed/storms.js';
 
-export const ALL_HEALTHY: LivenessPlan = { core: [0, 1, 2], broken: [] };
+const ALL_HEALTHY: LivenessPlan = { core: [0, 1, 2], broken: [] };
 
 /** A put of a client every 100 ms, and these commands. */
 export function handMadePlan(

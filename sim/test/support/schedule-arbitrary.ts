@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { Command, ReadKind, Schedule, Target, WorldProfile } from '../../src/index.js';
 
 /** Steps of a generated schedule; a shrunk one may have fewer. */
-export const STEPS_MIN = 200;
+const STEPS_MIN = 200;
 const STEPS_MAX = 230;
 
 const node: fc.Arbitrary<number> = fc.nat({ max: 4 });

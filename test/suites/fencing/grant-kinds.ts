@@ -16,7 +16,7 @@ const shard = (client, name, count, wanted) =>
   received((body) => client.shards(name, { count }, (at, it) => at === wanted && body(it)));
 
 /** Each takes a grant for the same work, as the first holder or as its successor. */
-export const KINDS = {
+const KINDS = {
   election: (client, name) => received((body) => client.election(name).run(body)),
   lock: (client, name) => received((body) => client.lock(name).run(body)),
   'job tick': (client, name) =>

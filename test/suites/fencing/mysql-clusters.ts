@@ -17,7 +17,7 @@ async function run(db: Connection, ...statements: string[]) {
   return rows[0]?.at(-1);
 }
 
-export abstract class Cluster {
+abstract class Cluster {
   readonly servers: DatabaseServer[] = [];
   protected readonly admins: Connection[] = [];
   #lagging: Connection | undefined;

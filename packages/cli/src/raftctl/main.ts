@@ -1,5 +1,4 @@
 import { codeOfSignal, onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
-import { readVersion } from '../version.js';
 
 // Install the handlers before loading the commands, so that they also handle early signals. The
 // first handler ignores SIGUSR1 and SIGUSR2. The second exits on SIGQUIT without a core dump,
@@ -12,5 +11,4 @@ onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
 // Ignore errors from a closed stderr, because the exit code still reports the result.
 process.stderr.on('error', () => undefined);
 
-const version = (): string => readVersion(new URL('../../package.json', import.meta.url));
-void import('./run.js').then(({ runRaftctl }) => runRaftctl(version));
+void import('./run.js').then(({ runRaftctl }) => runRaftctl());

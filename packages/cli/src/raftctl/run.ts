@@ -14,11 +14,11 @@ import { withHint } from './program/usage-hints.js';
 /**
  * Runs the command in `process.argv`. A failure prints to stderr and sets a documented exit code.
  */
-export async function runRaftctl(version: () => string): Promise<void> {
+export async function runRaftctl(): Promise<void> {
   const stdout = new StandardOutput();
   try {
     await enableFileSync();
-    await run(stdout, version);
+    await run(stdout);
   } catch (error) {
     process.stderr.write(`raftctl: ${describe(error)}\n`);
     process.exitCode = exitCodeOf(error);
@@ -26,12 +26,12 @@ export async function runRaftctl(version: () => string): Promise<void> {
   if (stdout.isStuck) process.exit();
 }
 
-async function run(stdout: StandardOutput, version: () => string): Promise<void> {
+async function run(stdout: StandardOutput): Promise<void> {
   const args = process.argv.slice(2);
   assertUtf8Arguments(args);
   const problem = environmentProblem(process.env);
   if (problem !== undefined) throw new ExitError(EXIT.usage, problem);
-  const program = makeProgram(stdout, version);
+  const program = makeProgram(stdout);
   const commands = allCommands(program);
   // Collect Commander's help text and print it later with `stdout.write`, so that a failed write is
   // reported.

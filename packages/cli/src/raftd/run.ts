@@ -19,18 +19,18 @@ import type { SignalHandlers } from './signal-handlers.js';
 
 const output = new LogOutput(openStderr());
 
-export async function runRaftd(version: string, signals: SignalHandlers): Promise<void> {
+export async function runRaftd(signals: SignalHandlers): Promise<void> {
   try {
-    await run(version, signals);
+    await run(signals);
   } catch (error) {
     if (!(error instanceof HelpShown)) end(error);
   }
 }
 
-async function run(version: string, signals: SignalHandlers): Promise<void> {
+async function run(signals: SignalHandlers): Promise<void> {
   // A closed stdout must not stop a node, or crash --help.
   process.stdout.on('error', () => undefined);
-  const flags = parseFlags(process.argv.slice(2), version);
+  const flags = parseFlags(process.argv.slice(2));
   const { settings, warnings } = loadSettings(flags, process.env);
   if (flags.checkConfig) {
     const { checkConfig } = await import('./check-config.js');
@@ -48,7 +48,7 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
     exit(EXIT.ok);
   };
   const fatal = (error: Error): void => endLogged(log, error);
-  const node = await runNode(settings, { log, version, fatal, certificates, warnings });
+  const node = await runNode(settings, { log, fatal, certificates, warnings });
   signals.onStop = gracefulStop(node, log);
   process.stdout.on('error', (error) =>
     log.warn({ event: 'stdout_failed', error }, 'cannot write to stdout'),

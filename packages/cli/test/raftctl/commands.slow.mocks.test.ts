@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { platform } from 'node:os';
 
 import { RaftdError } from '@raftd/client';
-import { ERRORS } from '@raftd/protocol';
+import { ERRORS, RELEASE } from '@raftd/protocol';
 import { StorageError } from '@raftd/storage';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
@@ -66,7 +66,7 @@ async function raftctl(line: string, error: Error = new RaftdError('FENCED', 'pl
   const text = (spy) => spy.mock.calls.map(([chunk]) => chunk).join('');
   process.argv = ['node', 'raftctl', ...line.split(' ')];
   try {
-    await runRaftctl(() => '1.2.3');
+    await runRaftctl();
     return {
       code: process.exitCode ?? 0,
       stdout: text(stdout),
@@ -115,7 +115,7 @@ test('a nearly full disk exits with 5', async () => {
 
 test('the help of every command has an example and the global options', async () => {
   const words = (command) => (command.parent ? `${words(command.parent)}${command.name()} ` : '');
-  for (const command of allCommands(makeProgram(new StandardOutput(), () => ''))) {
+  for (const command of allCommands(makeProgram(new StandardOutput()))) {
     const { stdout } = await raftctl(`${words(command)}--help`);
     expect(stdout).toContain(`$ raftctl ${words(command)}`.trim());
     expect(stdout).toMatch(/--endpoints.*--output/s);
@@ -140,7 +140,7 @@ test.each(['lock a', 'elect a', 'cron a @daily'])('%s refuses only on Windows', 
 });
 
 test.each(['version', '--version', '-V'])('%s prints the version', async (line) => {
-  expect(await raftctl(line)).toMatchObject({ code: 0, stdout: '1.2.3\n' });
+  expect(await raftctl(line)).toMatchObject({ code: 0, stdout: `${RELEASE}\n` });
 });
 
 const A = { election: 'a', token: 1n };

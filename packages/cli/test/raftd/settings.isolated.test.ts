@@ -23,7 +23,7 @@ function settingsOf(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},
 ): RaftdSettings {
-  return loadSettings(parseFlags(args, '0.0.0'), environment).settings;
+  return loadSettings(parseFlags(args), environment).settings;
 }
 
 function errorOf(args: readonly string[], environment = {}): UsageError {
@@ -68,7 +68,7 @@ test('a config file is read as UTF-8 with a byte order mark and CRLF, but not as
 });
 
 test('a comment in a directory is reported', () => {
-  const { warnings } = loadSettings(parseFlags([], '0.0.0'), { RAFTD_DATA_DIR: '/data # x' });
+  const { warnings } = loadSettings(parseFlags([]), { RAFTD_DATA_DIR: '/data # x' });
   expect(warnings).toEqual([expect.stringContaining('RAFTD_DATA_DIR has quotes or a comment')]);
 });
 
@@ -82,7 +82,7 @@ test.each(['"PATH"', "'PATH'", ' "PATH" ', 'PATH '])('every path may be written 
     RAFTD_TLS_KEY: '/tls/n7.key',
   };
   const written = Object.entries(paths).map(([name, path]) => [name, form.replace('PATH', path)]);
-  const load = (environment) => loadSettings(parseFlags([], '0.0.0'), environment);
+  const load = (environment) => loadSettings(parseFlags([]), environment);
   expect(load(Object.fromEntries(written))).toEqual(load(paths));
 });
 
@@ -117,7 +117,7 @@ test.for(['"/srv/raftd"', 'false', 'data '])(
 describe('defaults', () => {
   test("the image's RAFTD_DEFAULT_LISTEN applies only if no address is given", () => {
     const image = { RAFTD_DEFAULT_LISTEN: '0.0.0.0:7400' };
-    const { settings, warnings } = loadSettings(parseFlags([], '0.0.0'), image);
+    const { settings, warnings } = loadSettings(parseFlags([]), image);
     expect(settings.listen).toMatchObject({ host: '0.0.0.0', port: 7400 });
     expect(warnings.join()).not.toContain('unknown');
     for (const args of [
@@ -414,7 +414,7 @@ test('an empty variable is unset, except for the peers and the data directory', 
 
 describe('ignored input', () => {
   const warningsOf = (args: string[], environment = {}) =>
-    loadSettings(parseFlags(args, '0.0.0'), environment).warnings;
+    loadSettings(parseFlags(args), environment).warnings;
 
   test.each([
     [[], { RAFTD_PEER: THREE }, /RAFTD_PEER .*RAFTD_PEERS\?/],

@@ -6,7 +6,7 @@ import type { Connection } from './connection.js';
  * How far a sequence number may be ahead of the lowest unanswered one. The state machine keeps the
  * outcomes of that many commands.
  */
-export const SESSION_WINDOW: number = 1_024;
+const SESSION_WINDOW: number = 1_024;
 
 interface WriteHost {
   /** Gives the call its session. Returns false if it must wait, or has left the queue. */

@@ -211,7 +211,7 @@ interface TableState<R> {
 }
 
 /** A point-in-time view that shares unchanged records with the table. */
-export class TableView<R extends TableRecord> {
+class TableView<R extends TableRecord> {
   /** The old versions of records that have changed. */
   readonly saved: Map<R, R> = new Map();
   readonly #state: TableState<R>;

@@ -17,7 +17,7 @@ export interface NaiveOutcome {
   readonly happened: readonly string[];
 }
 
-export const VACANT_MS = 86_400_000;
+const VACANT_MS = 86_400_000;
 
 /**
  * A slow but simple reference model of the coordinator. All queues and holders are derived by

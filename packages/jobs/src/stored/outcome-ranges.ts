@@ -20,7 +20,7 @@ export interface Range {
 export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following'>>;
 
 /** The most ranges that one list keeps. See `withinRangeLimit`. */
-export const RANGES_MAX = 1_000;
+const RANGES_MAX = 1_000;
 const FAILED_RANGES_MAX = 500;
 /** The most ticks in one failed range, which limits the time that it takes to split the range. */
 const FAILED_TICKS_MAX = 1_000;

@@ -35,7 +35,7 @@ function dateRangesOfSchedules({ periods }: Timeline, first: Day, last: Day): re
 }
 
 /** Whether the date has no tick, although every schedule of that date names it. */
-export function isMissing(timeline: Timeline, day: Day): boolean {
+function isMissing(timeline: Timeline, day: Day): boolean {
   const inForce = dateRangesOfSchedules(timeline, day, day).map(({ period }) => period.calendar);
   return (
     inForce.length > 0 &&

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Logger } from 'pino';
 import { NodeCertificates } from '../certificates/node-certificates.js';
 import { LogOutput, makeLogger, openStderr } from '../host/log-output.js';
@@ -32,8 +31,6 @@ async function run({ values, rejoin, forceNewCluster, fenceAbove }: Launch): Pro
   const repair = checkRepair(rejoin, forceNewCluster, fenceAbove);
   const settings = checkSettings(collectSettings(values, {}, undefined), repair);
   const certificates = settings.tls && (await NodeCertificates.load(settings, settings.tls));
-  const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
-  const { version } = JSON.parse(manifest) as { readonly version: string };
   const warnings = settingsWarnings(settings).map(withOptionNames);
   log = makeLogger(settings, output);
   // Every step of the start is crash-safe, so a node that has not finished it only has to exit.
@@ -46,7 +43,7 @@ async function run({ values, rejoin, forceNewCluster, fenceAbove }: Launch): Pro
   const ready = (): void =>
     report({ type: 'ready', id, address, endpoints: endpointsOf(settings) });
   const onWaiting = settings.join === undefined && !rejoin ? ready : undefined;
-  const node = await runNode(settings, { log, version, fatal, certificates, warnings, onWaiting });
+  const node = await runNode(settings, { log, fatal, certificates, warnings, onWaiting });
   stop = () => node.stop();
   ready();
 }

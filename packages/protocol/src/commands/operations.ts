@@ -38,7 +38,7 @@ export function packOperation(operation: Operation): readonly unknown[] {
   }
 }
 
-export function readOperation(value: unknown, limits: WireLimits): Operation {
+function readOperation(value: unknown, limits: WireLimits): Operation {
   const fields = taggedRow(value, 'operation');
   switch (fields[0]) {
     case OPERATION.put:

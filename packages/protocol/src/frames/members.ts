@@ -24,7 +24,7 @@ export function clusterName(value: unknown, field: string): string {
   return text(value, field, NAME_CHARS_MAX);
 }
 
-export function packAddress(member: MemberAddress): readonly unknown[] {
+function packAddress(member: MemberAddress): readonly unknown[] {
   return [member.id, member.address];
 }
 

@@ -104,7 +104,7 @@ export function packLiveGrant(grant: LiveGrant): readonly unknown[] {
  */
 const LIVE_GRANT = { election: '', campaignId: '', token: 0n, ending: false };
 
-export function readLiveGrant(value: unknown): LiveGrant {
+function readLiveGrant(value: unknown): LiveGrant {
   const fields = row(value, 'grant', 4);
   return {
     ...LIVE_GRANT,

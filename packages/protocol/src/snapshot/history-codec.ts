@@ -16,18 +16,10 @@ const LARGE_BYTES = 2 * 1024 * 1024;
 const STEP_EVENTS = 512;
 const STEP_BYTES = 1024 * 1024;
 
-/** Encodes a block of history as a list of changes, in the format of an events frame. */
-export function encodeHistory(block: readonly Changes[]): Uint8Array {
-  const steps = encodeHistoryInSteps(block);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
-}
-
 /**
- * Like `encodeHistory`, but a large block is encoded in steps. One revision can delete so many keys
- * that encoding their last values would block the event loop for an election timeout.
+ * Encodes a block of history as a list of changes, in the format of an events frame. A large block
+ * takes several steps: one revision can delete so many keys that encoding their last values would
+ * block the event loop for an election timeout.
  */
 export function* encodeHistoryInSteps(block: readonly Changes[]): Generator<void, Uint8Array> {
   const count = block.reduce((sum, { events }) => sum + events.length, 0);
@@ -71,7 +63,7 @@ function recordBytes(record: KeyRecord): number {
   return FIELDS_BYTES + record.key.length + valueBytes + (record.lease?.length ?? 0);
 }
 
-/** Decodes a block of history that `encodeHistory` has encoded. */
+/** Decodes a block of history that `encodeHistoryInSteps` has encoded. */
 export function decodeHistory(bytes: Uint8Array): Decoded<readonly Changes[]> {
   return decoding(() => {
     const rows = unpack(bytes, 'history', { depthMax: DEPTH_MAX, valuesMax: bytes.length });

@@ -53,7 +53,7 @@ function counted(count: number, thing: string): string {
 }
 
 /** Formats the verdict, with evidence if the history is not linearizable. */
-export function describeVerdict<State extends object | string | number, Input, Output, Added>(
+function describeVerdict<State extends object | string | number, Input, Output, Added>(
   model: Model<State, Input, Output, Added>,
   verdict: Verdict<Input | Added, Output>,
 ): string {

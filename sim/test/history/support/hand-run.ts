@@ -32,7 +32,7 @@ import type { StormProfile } from '../../../src/harnesses/storm/plan.js';
 import { calmProfile } from '../../../src/harnesses/directed/storms.js';
 
 /** Nothing here takes any time. */
-export const PROFILE: StormProfile = calmProfile({
+const PROFILE: StormProfile = calmProfile({
   stormMs: 60_000,
   latencyMs: [1, 2],
   writeMs: [1, 2],

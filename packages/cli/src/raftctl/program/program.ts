@@ -1,4 +1,5 @@
 import { normalizeEndpoints } from '@raftd/node/internal/values';
+import { RELEASE } from '@raftd/protocol';
 import { Command, Option } from 'commander';
 
 import { repeatedWarning, watchRepeatedFlags } from '../../repeated-flags.js';
@@ -35,7 +36,7 @@ import { notice } from '../output/notice.js';
 const DEFAULT_ENDPOINTS = '127.0.0.1:7400';
 
 /** Builds the raftctl command tree. On invalid arguments, it throws instead of exiting. */
-export function makeProgram(stdout: StandardOutput, version: () => string): Command {
+export function makeProgram(stdout: StandardOutput): Command {
   const command = new Command('raftctl')
     .description('command-line client for a raftd cluster')
     .addOption(
@@ -84,7 +85,7 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   command
     .command('version')
     .description('print the version of raftctl (also -V, --version)')
-    .action(() => outputTo(stdout, globals().output).value({ version: version() }, version()));
+    .action(() => outputTo(stdout, globals().output).value({ version: RELEASE }, RELEASE));
   command.helpCommand(true);
   for (const each of allCommands(command)) {
     if (each !== command) each.addHelpText('after', () => globalOptionsHelp(command));

@@ -61,7 +61,7 @@ export function tlsOf({ endpoints }: ConnectionOptions): ReturnType<typeof tlsFr
 }
 
 /** Prints a warning, unless a program reads the output. */
-export function warn({ output }: Pick<ConnectionOptions, 'output'>, message: string): void {
+function warn({ output }: Pick<ConnectionOptions, 'output'>, message: string): void {
   if (output !== 'json') notice(`warning: ${message}`);
 }
 
