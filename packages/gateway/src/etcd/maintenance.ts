@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { RaftdError } from '@raftd/client';
+import { snapshot as snapshotParts, transferLeadership } from '@raftd/client/internal';
+import type { EtcdOutput } from '@raftd/coordinator';
 import {
+  type ByteString,
+  type KeyRecord,
   backupHeader,
   backupPair,
   encodeBackupHeader,
-  snapshot as snapshotParts,
-  transferLeadership,
-} from '@raftd/client/internal';
-import type { EtcdOutput } from '@raftd/coordinator';
-import type { ByteString, KeyRecord } from '@raftd/protocol';
+} from '@raftd/protocol';
 import { Backend, hasCode } from '../backend.js';
 import type { Call, StreamCall } from '../call.js';
 import { requireLocalAdmin } from './auth.js';
@@ -51,7 +51,7 @@ export async function snapshot(call: StreamCall, requests: AsyncIterable<object>
     for await (const { source, bytes, checksum } of snapshotParts(core, {
       signal: call.signal(),
     })) {
-      const head = parts === 0 ? [encodeBackupHeader(backupHeader(source, new Date()))] : [];
+      const head = parts === 0 ? [encodeBackupHeader(backupHeader(source, new Date()), crc32)] : [];
       const blob = Buffer.concat([...head, backupPair(bytes.length, checksum), bytes]);
       await send(blob, Math.max(1, (source.sizeBytes ?? 0) - sentBytes - blob.length));
       parts += 1;

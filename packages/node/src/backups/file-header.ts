@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { BACKUP_TITLE as TITLE, type BackupHeader } from '@raftd/client/internal';
+import { BACKUP_TITLE as TITLE, type BackupHeader } from '@raftd/protocol';
 import { BackupError } from './backup-error.js';
 
 const TITLE_START = 'raftd snapshot ';

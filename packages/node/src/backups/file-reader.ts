@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
-import type { BackupHeader } from '@raftd/client/internal';
+import type { BackupHeader } from '@raftd/protocol';
 import { BackupError } from './backup-error.js';
 import { damaged, decodeHeader, HEADER_BYTES_MAX } from './file-header.js';
 

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { lstat, open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { type BackupHeader, backupPair, encodeBackupHeader } from '@raftd/client/internal';
+import { type BackupHeader, backupPair, encodeBackupHeader } from '@raftd/protocol';
 import { syncDirectoryInBackground } from '@raftd/storage/internal/platform';
 import { BackupError } from './backup-error.js';
 import { BackupReader } from './file-reader.js';
@@ -30,7 +30,7 @@ export async function encodeBackup(
   parts: Iterable<BackupPart> | AsyncIterable<BackupPart>,
   write: Write,
 ): Promise<BackupSummary> {
-  const head = encodeBackupHeader(header);
+  const head = encodeBackupHeader(header, crc32);
   await write(head);
   let [count, bytes, checksum] = [0, head.length, 0];
   for await (const part of parts) {

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import { backupHeader } from '@raftd/client/internal';
+import { backupHeader } from '@raftd/protocol';
 import type { BackupStatus } from '@raftd/monitor';
 import type { Logger, Server, StateSnapshot } from '@raftd/server';
 import type { BackupSettings } from '../settings/backup-settings.js';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { BackupHeader } from '@raftd/client/internal';
+import type { BackupHeader } from '@raftd/protocol';
 import type { Coordinator } from '@raftd/coordinator';
 import { copyContent, hasContent, openLevelStorage, type OpenStorage } from '@raftd/storage';
 import { lastConfiguration, lastTerm, stateOf } from '../cluster/stored-state.js';

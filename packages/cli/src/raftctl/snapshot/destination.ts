@@ -1,4 +1,4 @@
-import type { BackupHeader } from '@raftd/client/internal';
+import type { BackupHeader } from '@raftd/protocol';
 import {
   type BackupPart,
   type BackupSummary,

@@ -1,6 +1,3 @@
-import { crc32 } from 'node:zlib';
-import type { SnapshotSource } from './snapshot.js';
-
 /**
  * The first line of a backup file. A JSON header line follows, then the CRC-32 of both lines, then
  * length-prefixed parts with a running checksum. See docs/internals/storage.md.
@@ -21,13 +18,17 @@ export interface BackupHeader {
   readonly takenAt: string;
 }
 
-export function backupHeader(source: SnapshotSource, takenAt: Date): BackupHeader {
+interface BackupSource extends Omit<BackupHeader, 'members' | 'takenAt'> {
+  readonly configuration: Pick<BackupHeader, 'members'>;
+}
+
+export function backupHeader(source: BackupSource, takenAt: Date): BackupHeader {
   const { cluster, node, index, term } = source;
   const members = source.configuration.members.map(({ id, address }) => ({ id, address }));
   return { cluster, node, index, term, members, takenAt: takenAt.toISOString() };
 }
 
-export function encodeBackupHeader(header: BackupHeader): Buffer {
+export function encodeBackupHeader(header: BackupHeader, crc32: (bytes: Buffer) => number): Buffer {
   const lines = Buffer.from(`${BACKUP_TITLE}${JSON.stringify(header)}\n`);
   const checksum = Buffer.alloc(4);
   checksum.writeUInt32BE(crc32(lines));
