@@ -11,10 +11,7 @@ export interface CountChange extends Maximum {
   readonly shards: readonly string[];
 }
 
-/**
- * What a guard can learn from a leadership or lock, besides its token. Clients of earlier releases
- * lack the optional members.
- */
+/** What a guard can learn from a leadership or lock, besides its token. */
 export interface GrantView {
   /** True if the leadership expired or was taken away, rather than given up. */
   isLost(): boolean;
@@ -31,7 +28,7 @@ export interface GrantView {
   readonly countChange?: CountChange | undefined;
 }
 
-/** Released clients use this key, so it must not change. */
+/** A guard and a client can be of different releases, so these keys must not change. */
 const GRANT_VIEW = Symbol.for('raftd.standing');
 const GUARDED = Symbol.for('raftd.guarded');
 

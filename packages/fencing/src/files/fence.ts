@@ -154,8 +154,8 @@ export class Fence extends BaseFence {
 }
 
 /**
- * Throws UNSAFE_STORE if another user has replaced the staged file. That is possible if an earlier
- * release or another user created the folder with too many writers.
+ * Throws UNSAFE_STORE if another user has replaced the staged file. That is possible if 0.7.0 or
+ * another user created the folder with too many writers.
  */
 async function refuseReplaced({ path, uid }: Staged, grant: Grant | undefined): Promise<void> {
   const found = await ignoringCodes(lstat(path), 'ENOENT');

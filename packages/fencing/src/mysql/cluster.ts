@@ -65,7 +65,10 @@ export class ClusterWatch {
     return this.#membership?.id;
   }
 
-  /** Warns of an unsafe procedure. Call it outside a transaction, whose snapshot it could fix. */
+  /**
+   * Warns of the procedure of 1.0.0 or earlier, which claims no counters. Call it outside a
+   * transaction, whose snapshot it could fix.
+   */
   async inspectProcedure(session: SqlSession): Promise<void> {
     if (this.#variable === undefined || this.#hasInspected) return;
     const outdated = await session(`SELECT 1 AS outdated FROM information_schema.routines

@@ -159,8 +159,9 @@ async function isRepeatableRead(session: SqlSession): Promise<boolean> {
 }
 
 /**
- * Warns that a transaction at REPEATABLE READ used a table before `check`. Workers of 0.5.0 and
- * earlier change no counter, so the guard cannot detect that the snapshot misses their writes.
+ * Warns that a transaction at REPEATABLE READ used a table before `check`. An installed
+ * procedure of 0.5.0 or earlier changes no counter, so the guard cannot detect a missed write that
+ * it has checked.
  */
 export class EarlyReadWarning {
   /** The earliest `performance.now()` at which `warn` reads the isolation level again. */
@@ -172,8 +173,7 @@ export class EarlyReadWarning {
     if (!(await isRepeatableRead(session))) return;
     const message =
       `a transaction used a table before it checked lock ${lock}, if only in another check(). ` +
-      'At REPEATABLE READ, it is refused if another holder writes in between, or misses that ' +
-      `write if it is from an older raftd. ${REMEDY}`;
+      `At REPEATABLE READ, it is refused if another holder writes in between. ${REMEDY}`;
     warnOnce('RAFTD_READ_BEFORE_CHECK', '', message);
   }
 }

@@ -11,9 +11,9 @@ export interface Routine {
   /** The text between the name and the body. */
   readonly head: string;
   readonly body: string;
-  /** The SHA-256 hash of an earlier body that does the same on a server outside a cluster. */
+  /** The SHA-256 hash of the body of 1.0.0, which does the same on a server outside a cluster. */
   readonly singleServerHash?: string;
-  /** The SHA-256 hash of an earlier body that does the same on any server, though more slowly. */
+  /** The SHA-256 hash of the body of 1.1.0, which does the same on any server, but more slowly. */
   readonly slowerHash?: string;
 }
 

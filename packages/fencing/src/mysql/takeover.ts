@@ -195,7 +195,7 @@ async function endOlder(
   return `token ${stored.token} (holder ${stored.holder})${await end(guards)}`;
 }
 
-/** Returns the holders that have the `guardMark`, or all if an earlier release stored the token. */
+/** Returns the holders that have the `guardMark`, or all if 0.2.0 or earlier stored the token. */
 async function guardsAmong(
   session: SqlSession,
   holders: readonly number[],

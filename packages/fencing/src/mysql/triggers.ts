@@ -116,8 +116,8 @@ export function replaceFenceTrigger(server: Server): string[] {
 }
 
 /**
- * Builds a table's rule. A family has two entries: its hash, like a lock, and its name. The
- * `protect` of an earlier release keeps both, so that this release can restore the family.
+ * Builds a table's rule. A family has two entries: its hash, like a lock, and its name. A trigger
+ * that 0.4.0 or earlier has rewritten still has both, so `protect` can restore the family.
  */
 export function ruleOf(names: readonly string[], users: readonly string[] | undefined): Rule {
   const account = users?.find((name) => /@(.*%.*|localhost|[\d.:]+|['"`].*)$/.test(name));

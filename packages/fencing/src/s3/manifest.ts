@@ -86,6 +86,7 @@ export function encodeManifest(lock: string, manifest: Manifest): string {
 
 function decode(lock: string, text: string): Manifest {
   try {
+    // The manifests of 0.2.0 have no `takeovers`.
     const { version, history, takeovers = [], token, holder, objects } = JSON.parse(text);
     if (version !== 1 || ![history, objects, ...takeovers].every(Array.isArray))
       throw new Error('unknown format');
