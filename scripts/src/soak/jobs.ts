@@ -48,8 +48,8 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, '--project=checkers'],
   },
   releases: {
-    description: 'clients, nodes and workers of older releases beside the current ones',
-    args: [TEST, '--project=processes', '--tags-filter=releases'],
+    description: 'repeated upgrades from the last release and back, and the data of every release',
+    args: [TEST, 'test/processes/releases/'],
   },
   programs: {
     description: 'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm and Chromium',

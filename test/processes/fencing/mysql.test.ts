@@ -10,7 +10,7 @@ import {
   type RowDataPacket,
 } from 'mysql2/promise';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { BUILD_MS, buildRelease } from '../../src/releases.js';
+import { releasesSince } from '../../src/releases.js';
 import { startProgram } from '../../suites/fencing/frozen-leader.js';
 import { replaced, tokensOf } from '../../suites/fencing/grant-kinds.js';
 import { A, B } from '../../suites/fencing/guard.js';
@@ -30,6 +30,7 @@ import {
 import { testSqlContract } from '../../suites/fencing/sql-contract.js';
 import { attempt } from '../../suites/fencing/sql-protection.js';
 import { gate, outcome, useServer } from '../../suites/fencing/store-contract.js';
+import { openFixture } from '../../suites/fixtures.js';
 
 const MYSQLD = process.env['RAFTD_MYSQLD'];
 const used = MYSQLD
@@ -173,13 +174,13 @@ test('concurrent first writes succeed with innodb_snapshot_isolation', async ({ 
   expect(await values(LOG)).toHaveLength(7);
 });
 
-const MIGRATES = 'on one server, a user without the privileges for routines can migrate beside %s';
+const MIGRATES = 'on one server, a user without the privileges for routines can migrate from %s';
 
-test.for(['1.0.0', '1.1.0'])(MIGRATES, { timeout: BUILD_MS }, async (release, { skip }) => {
+test.for(releasesSince('1.0.0'))(MIGRATES, async (release, { skip }) => {
   skip(MYSQLD !== undefined, 'on MySQL, the statements always need those privileges');
-  const released = await (await buildRelease({ skip }, release)).load('@raftd/fencing/mysql');
+  const released = (await openFixture(release, 'mysql')).facts.scripts.install;
   const owner = await connect();
-  for (const sql of released.migrationStatements()) await owner.query(sql);
+  for (const sql of released) await owner.query(sql);
   await adapter.connectUnprivileged();
   await pool.query("CREATE OR REPLACE USER service@'127.0.0.1'");
   const privileges = 'SELECT, INSERT, UPDATE, CREATE, EXECUTE';
@@ -187,8 +188,7 @@ test.for(['1.0.0', '1.1.0'])(MIGRATES, { timeout: BUILD_MS }, async (release, { 
   // The server shows the body of a procedure only to its definer, or through this table.
   await pool.query("GRANT SELECT ON mysql.proc TO service@'127.0.0.1'");
   const db = await connect('service');
-  for (const sql of [...migrationStatements(), ...released.migrationStatements()])
-    await db.query(sql);
+  for (const sql of [...migrationStatements(), ...released]) await db.query(sql);
   await createFence(db).raise(B);
   await expect(callCheck(adapter, db, A)).rejects.toThrow('FENCED');
 });

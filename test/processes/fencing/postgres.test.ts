@@ -10,7 +10,6 @@ import pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
 import Cursor from 'pg-cursor';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { requireProgram } from '../../src/require-program.js';
 import { A, B } from '../../suites/fencing/guard.js';
 import {
@@ -526,23 +525,6 @@ test('a new guard repairs a dropped table and says so', async () => {
   const warnings = recordWarnings();
   await createFence(pool).raise(A);
   expect(warnings()).toContain('raftd_fence was dropped');
-});
-
-test('released triggers survive an upgrade by their owner', {
-  timeout: BUILD_MS,
-}, async (context) => {
-  const release = await buildRelease(context, '0.1.0');
-  const released = (await release.load('@raftd/fencing/postgres')).createFence(pool);
-  await released.protect('log', 'billing');
-  const warnings = recordWarnings();
-  await createFence(await connectUnprivileged()).write(A, insert('before'));
-  expect(warnings()).toContain('this role cannot replace them');
-  const resume = await pausedWrite(released, A, 'during');
-  await createFence(pool).install();
-  expect(await resume()).toBe('ok');
-  await released.write(A, insert('after'));
-  expect(await outcome(insert('unguarded')(pool))).toBe('RF003');
-  expect(await values(LOG)).toEqual(['before', 'during', 'after']);
 });
 
 test('invalid names and options are refused', async () => {

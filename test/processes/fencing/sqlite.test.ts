@@ -11,6 +11,7 @@ import { beforeEach, expect, onTestFinished, test, type TestContext } from 'vite
 import { requireProgram } from '../../src/require-program.js';
 import { A, B } from '../../suites/fencing/guard.js';
 import { testStoreContract } from '../../suites/fencing/store-contract.js';
+import { testStoredFences } from '../../suites/fencing/stored-fences.js';
 
 let file: string;
 let db: Database;
@@ -47,6 +48,7 @@ beforeEach(async (context) => {
   db = open().exec('CREATE TABLE log (value TEXT)');
 }, 600_000);
 
+testStoredFences('sqlite');
 testStoreContract({
   entry: 'sqlite',
   guard(options, create = createFence) {

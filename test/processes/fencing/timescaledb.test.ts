@@ -4,10 +4,10 @@ import { createFence } from '@raftd/fencing/postgres';
 import { startPostgres } from '@raftd/scripts';
 import pg from 'pg';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { A } from '../../suites/fencing/guard.js';
 import { outcome, useServer } from '../../suites/fencing/store-contract.js';
 import { recordWarnings } from '../../suites/fencing/warnings.js';
+import { openFixture } from '../../suites/fixtures.js';
 
 const SETTINGS = [
   '--shared_preload_libraries=timescaledb',
@@ -20,7 +20,7 @@ const PROTECTIONS = [
   { name: 'a family', lock: FAMILY, grant: ROW },
 ];
 
-describe('TimescaleDB', { tags: ['stores'], timeout: BUILD_MS }, () => {
+describe('TimescaleDB', { tags: ['stores'] }, () => {
   beforeEach(({ skip }) => skip(!process.env['RAFTD_TIMESCALEDB'], 'it needs RAFTD_TIMESCALEDB'));
   const used = useServer('postgres', () => startPostgres(SETTINGS));
   let pool: pg.Pool;
@@ -38,9 +38,19 @@ describe('TimescaleDB', { tags: ['stores'], timeout: BUILD_MS }, () => {
     return () => pool.end();
   });
 
-  const fenceOf = (create = createFence) => create(pool, { schema: 'fence' });
-  const released = async (context) =>
-    await (await buildRelease(context, '1.1.0')).load('@raftd/fencing/postgres');
+  const fenceOf = () => createFence(pool, { schema: 'fence' });
+  /** Protects the table with a migration of 1.1.0. Returns one that only installs the fence. */
+  async function protectAsReleased(lock) {
+    const { scripts } = (await openFixture('1.1.0', 'postgres')).facts;
+    const run = (sql) => pool.query(`SET LOCAL search_path = fence; ${sql}`);
+    await pool.query('CREATE SCHEMA fence');
+    await run(scripts.hypertable[lock === FAMILY ? 1 : 0]);
+    return () => run(scripts.schema);
+  }
+  /** Writes through the installed functions. A guard would upgrade them first. */
+  const addChecked = ({ lock, token, holder }) =>
+    pool.query(`SELECT fence.raftd_fence_check('${lock}', ${token}, '${holder}');
+      INSERT INTO app.usage VALUES (0, 1)`);
   const add = (db, day = 0) => db.query('INSERT INTO app.usage VALUES ($1, 1)', [day]);
   /** The outcomes of inserts into an old chunk and a new one. */
   const inserts = async (send) => [await outcome(send(0)), await outcome(send((newDay += 1)))];
@@ -79,22 +89,18 @@ describe('TimescaleDB', { tags: ['stores'], timeout: BUILD_MS }, () => {
       expect(await outcome(pool.query('DELETE FROM app.a_1_chunk'))).toBe('RF003');
     });
 
-    test('a hypertable that 1.1.0 protected works through the upgrade', async (context) => {
-      const old = await released(context);
-      await fenceOf(old.createFence).protect('app.usage', lock);
-      await expectProtected(fenceOf(old.createFence), grant);
+    test('a hypertable that 1.1.0 protected works through the upgrade', async () => {
+      await protectAsReleased(lock);
+      await addChecked(grant);
       await expectProtected(fenceOf(), grant);
-      await fenceOf(old.createFence).protect('app.usage', lock);
-      await expectProtected(fenceOf(old.createFence), grant);
       await expectUnprotects(fenceOf());
     });
 
-    test.for(['protect', 'unprotect'])('%s repairs what 1.1.0 damaged', async (call, context) => {
-      const old = await released(context);
+    test.for(['protect', 'unprotect'])('%s repairs what 1.1.0 damaged', async (call) => {
       await add(pool);
-      await fenceOf(old.createFence).protect('app.usage', lock);
-      await pool.query(`SET LOCAL search_path = fence; ${old.SCHEMA_SQL}`);
-      await expect(fenceOf(old.createFence).write(grant, add)).rejects.toThrow('statement trigger');
+      const installAgain = await protectAsReleased(lock);
+      await installAgain();
+      await expect(addChecked(grant)).rejects.toThrow('statement trigger');
       if (call === 'protect') {
         await fenceOf().protect('app.usage', lock);
         await expectProtected(fenceOf(), grant);
@@ -122,12 +128,13 @@ describe('TimescaleDB', { tags: ['stores'], timeout: BUILD_MS }, () => {
     expect(await addToChunk()).toBe('RF003');
   });
 
-  test('the upgrade forgets the chunks that 1.1.0 recorded', async (context) => {
-    const old = await released(context);
-    await fenceOf(old.createFence).protect('app.usage', FAMILY);
-    await fenceOf(old.createFence).write(ROW, add);
-    await pool.query(`SET LOCAL search_path = fence; ${old.SCHEMA_SQL}`);
-    expect(await outcome(fenceOf(old.createFence).write(ROW, add))).toBe('FENCE_DAMAGED');
+  test('the upgrade forgets the chunks that 1.1.0 recorded', async () => {
+    const installAgain = await protectAsReleased(FAMILY);
+    await addChecked(ROW);
+    await installAgain();
+    const records = "SELECT FROM fence.raftd_fence WHERE lock = '' AND holder LIKE '%chunk%'";
+    expect((await pool.query(records)).rowCount).toBe(1);
     await expectProtected(fenceOf(), ROW);
+    expect((await pool.query(records)).rowCount).toBe(0);
   });
 });

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { connect } from '../../src/built-client.js';
 import { PATIENT, run } from '../../src/index.js';
-import { CURRENT, libraryOf } from '../../src/jobs/libraries.js';
-import { forProgramsOf, LAST_RELEASE } from '../../src/releases.js';
+import { CURRENT, releasedLibrary } from '../../src/jobs/libraries.js';
+import { BUILD_MS, LAST_RELEASE } from '../../src/releases.js';
 
 const DAY_MS = 86_400_000;
 const QUIET = { timezone: 'UTC', missed: 'all', ttlMs: 60_000, onNotice: Date, onError: Date };
@@ -54,52 +54,50 @@ async function makeJob(name, cron, startMs, inThird) {
 }
 
 for (const release of [undefined, LAST_RELEASE])
-  test(
-    `a worker of ${release ?? 'this checkout'} continues after a year of ticks, and repeats none`,
-    forProgramsOf(LAST_RELEASE),
-    async (context) => {
-      const library = release ? await libraryOf(context, release) : CURRENT;
-      const [name, cron] = [`year-${release ?? 'now'}`, '* * * * * *'];
-      const startMs = Math.floor(Date.now() / 1_000) * 1_000 - 365 * DAY_MS;
-      // The backup has an unfinished tick, and requests that were carried out after it.
-      let backup;
-      await makeJob(name, cron, startMs, async () => {
-        await client.job(name).trigger();
-        await client.job(name).retry();
-        backup = (await client.rangeAll({ prefix: `schedule/${name}` })).records;
-      });
-      for (const { key } of (await client.rangeAll({ prefix: `schedule/${name}` })).records)
-        await client.delete(key);
-      for (const { key, value } of backup) await client.put(key, value);
-      const before = await client.job(name).show();
-      const history = await client.job(name).runs();
+  test(`a worker of ${release ?? 'this checkout'} continues after a year, and repeats no tick`, {
+    timeout: BUILD_MS,
+  }, async (context) => {
+    const library = release ? await releasedLibrary(context) : CURRENT;
+    const [name, cron] = [`year-${release ?? 'now'}`, '* * * * * *'];
+    const startMs = Math.floor(Date.now() / 1_000) * 1_000 - 365 * DAY_MS;
+    // The backup has an unfinished tick, and requests that were carried out after it.
+    let backup;
+    await makeJob(name, cron, startMs, async () => {
+      await client.job(name).trigger();
+      await client.job(name).retry();
+      backup = (await client.rangeAll({ prefix: `schedule/${name}` })).records;
+    });
+    for (const { key } of (await client.rangeAll({ prefix: `schedule/${name}` })).records)
+      await client.delete(key);
+    for (const { key, value } of backup) await client.put(key, value);
+    const before = await client.job(name).show();
+    const history = await client.job(name).runs();
 
-      const { code, jobs } = await advance('now', name);
-      const canceled = before.requests.map(({ id }) => id);
-      expect(canceled).toHaveLength(2);
-      expect([code, jobs]).toMatchObject([
-        0,
-        [{ result: 'advanced', firstAt: iso(startMs + 3_000), canceled }],
-      ]);
-      const first = { from: startMs + 1, to: startMs + 4_000 };
-      const expected = ['succeeded', 'failed', 'unknown', 'unknown'];
-      expect(await outcomes(name, first)).toEqual(expected);
-      const counts = { completed: 1, failed: 1, unrepaired: 1 };
-      expect(await client.job(name).show()).toMatchObject({ ...counts, requests: [] });
-      expect(await client.job(name).runs()).toEqual(history);
+    const { code, jobs } = await advance('now', name);
+    const canceled = before.requests.map(({ id }) => id);
+    expect(canceled).toHaveLength(2);
+    expect([code, jobs]).toMatchObject([
+      0,
+      [{ result: 'advanced', firstAt: iso(startMs + 3_000), canceled }],
+    ]);
+    const first = { from: startMs + 1, to: startMs + 4_000 };
+    const expected = ['succeeded', 'failed', 'unknown', 'unknown'];
+    expect(await outcomes(name, first)).toEqual(expected);
+    const counts = { completed: 1, failed: 1, unrepaired: 1 };
+    expect(await client.job(name).show()).toMatchObject({ ...counts, requests: [] });
+    expect(await client.job(name).runs()).toEqual(history);
 
-      await using worker = await library.connect(cluster.endpoints);
-      const lastMs = Date.parse(jobs[0].lastAt);
-      const ran = await work(name, cron, (count) => count === 2, worker);
-      expect(ran).toEqual([lastMs + 1_000, lastMs + 2_000]);
-      expect(await outcomes(name, first)).toEqual(expected);
-      expect(await outcomes(name, { from: lastMs, to: ran[0] })).toEqual(['unknown', 'succeeded']);
-      expect(await client.job(name).show()).toMatchObject({ ...counts, completed: 3 });
-      expect((await client.job(name).runs()).map(({ result }) => result).reverse()).toEqual([
-        ...['succeeded', 'failed', 'interrupted', 'succeeded', 'succeeded'],
-      ]);
-    },
-  );
+    await using worker = await library.connect(cluster.endpoints);
+    const lastMs = Date.parse(jobs[0].lastAt);
+    const ran = await work(name, cron, (count) => count === 2, worker);
+    expect(ran).toEqual([lastMs + 1_000, lastMs + 2_000]);
+    expect(await outcomes(name, first)).toEqual(expected);
+    expect(await outcomes(name, { from: lastMs, to: ran[0] })).toEqual(['unknown', 'succeeded']);
+    expect(await client.job(name).show()).toMatchObject({ ...counts, completed: 3 });
+    expect((await client.job(name).runs()).map(({ result }) => result).reverse()).toEqual([
+      ...['succeeded', 'failed', 'interrupted', 'succeeded', 'succeeded'],
+    ]);
+  });
 
 test('a job never moves back or into the future, and a dry run or a wrong name moves none', async () => {
   await makeJob('daily', '@daily', Date.parse('2026-01-01T12:00Z'));

@@ -5,7 +5,7 @@ import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-import { connectAs, CURRENT, libraryOf } from '../../src/jobs/libraries.js';
+import { connectAs, CURRENT, releasedLibrary } from '../../src/jobs/libraries.js';
 import { BUILD_MS } from '../../src/releases.js';
 
 const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 10);
@@ -98,10 +98,8 @@ class Team {
     throw new Error('declined');
   }
 
-  async #ticks() {
-    // Earlier releases list no date, so the team looks it up in its own records.
-    const ticks = await this.job.ticks({ limit: 1_000 });
-    return ticks.map((it) => ({ date: this.calls.get(it.scheduledAtMs)?.date, ...it }));
+  #ticks() {
+    return this.job.ticks({ limit: 1_000 });
   }
 
   async check() {
@@ -142,7 +140,7 @@ class Team {
     await this.cluster.advance(300);
   }
 
-  /** An older worker may lead for a moment, as in a rolling deployment. */
+  /** A worker of the last release may lead for a moment, as in a rolling deployment. */
   async deploy({ schedule, isOlder }) {
     this.lastChange = 'a deployment';
     if (isOlder) await this.#start(this.older, schedule);
@@ -210,7 +208,7 @@ function tryPlan(plan, older) {
 test('every date is billed once, or is visibly not billed and can be run', {
   timeout: BUILD_MS + RUNS * 60_000,
 }, async (context) => {
-  const older = await libraryOf(context, '0.3.0');
+  const older = await releasedLibrary(context);
   let missing = 0;
   const property = fc.asyncProperty(plans, async (plan) => {
     const team = await tryPlan(plan, older);

@@ -1,5 +1,5 @@
 // Generates operators' requests, outages and deployments in virtual time, and compares what was
-// asked with what ran. Older workers are the built releases.
+// asked with what ran. Some deployments run the last release.
 
 import * as current from '@raftd/client';
 import { encodeOutcomes, withEntry } from '@raftd/jobs';
@@ -8,14 +8,12 @@ import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-import { connectAs, CURRENT, libraryOf } from '../../src/jobs/libraries.js';
+import { connectAs, CURRENT, releasedLibrary } from '../../src/jobs/libraries.js';
 import { BUILD_MS } from '../../src/releases.js';
 
 const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 2);
 const HOUR = 3_600_000;
 const START = Date.UTC(2026, 0, 1);
-/** After this many attempts, an older worker's history may have lost one. */
-const REMEMBERED = 40;
 /** The time from the leader's read of the requests to the call of the job. */
 const STARTING_MS = 20;
 
@@ -49,7 +47,7 @@ const steps = fc.oneof(
     weight: 2,
     arbitrary: step('interrupt', { how: fc.constantFrom('pause', 'stop'), hours: hours(6) }),
   },
-  { weight: 2, arbitrary: deployment('subject', 'subject', 'subject', 'last', 'second') },
+  { weight: 2, arbitrary: deployment('subject', 'subject', 'last') },
   { weight: 1, arbitrary: step('repair') },
   { weight: 1, arbitrary: step('outage') },
   { weight: 1, arbitrary: step('retry', { what: fc.constantFrom('last', 'all', 'force') }) },
@@ -78,8 +76,6 @@ class Operator {
   #isDown = false;
   #worker;
   #deployed;
-  /** The calls of older workers since the subject last led. */
-  #olderCalls = [];
 
   constructor(
     readonly cluster,
@@ -122,42 +118,23 @@ class Operator {
 
   #unrepaired() {
     const calls = [...this.#last.values()];
-    return calls.filter(({ ok, isVague, tickMs }) => !ok && !isVague && !this.#skipped.has(tickMs));
+    return calls.filter(({ ok, tickMs }) => !ok && !this.#skipped.has(tickMs));
   }
 
-  #onCall({ version, retries }, { scheduledAt, cause }) {
+  #onCall({ scheduledAt }) {
     const tickMs = scheduledAt.getTime();
     const ok = !this.#isDown && !this.#broken.has(tickMs);
     const before = this.#last.get(tickMs);
     const index = this.calls.length;
-    if (before?.ok && !before.isVague && !this.#forced.delete(tickMs)) {
-      // An older worker knows only its history, and not that a backfill overtook the schedule.
-      const isUnaware = index - before.index > REMEMBERED || before.mayBeAhead;
-      if (version === 'subject' || !isUnaware) this.fault('a succeeded tick repeats', tickMs);
-    }
+    if (before?.ok && !this.#forced.delete(tickMs)) this.fault('a succeeded tick repeats', tickMs);
     // An attempt that was already starting cannot know of a skip. The tick must get no further one.
     const wasStarting = !ok && this.cluster.nowMs - this.#skippedAtMs.get(tickMs) <= STARTING_MS;
-    if (
-      !wasStarting &&
-      this.#skipped.delete(tickMs) &&
-      version === 'subject' &&
-      this.#olderCalls.length === 0 &&
-      !this.wasOlder
-    )
+    if (!wasStarting && this.#skipped.delete(tickMs))
       if (!this.#asked.some((it) => it.tickMs === tickMs))
         this.fault('a skipped tick runs', tickMs);
-    const mayBeAhead = cause !== 'schedule' && retries === Infinity;
-    // The second release stores only totals, so its outcomes may be unknown.
-    const call = { tickMs, ok, index, mayBeAhead, isVague: version === 'second' };
+    const call = { tickMs, ok, index };
     this.calls.push(call);
-    // Totals do not say which tick was repeated, so a known success must remain one.
-    if (!(call.isVague && before?.ok && !before.isVague)) this.#last.set(tickMs, call);
-    if (version === 'subject') this.#olderCalls = [];
-    else if (this.#olderCalls.push(call) > REMEMBERED) {
-      for (const it of this.#olderCalls) it.isVague = true;
-      // Nobody can tell any more whether these workers ran a tick that had not succeeded.
-      for (const it of this.#last.values()) it.mayHaveRun = !it.ok;
-    }
+    this.#last.set(tickMs, call);
     if (!ok) throw new Error('declined');
   }
 
@@ -179,7 +156,6 @@ class Operator {
       const failure = this.#unrepaired().find(({ tickMs }) => before.has(tickMs));
       if (failure) this.fault('a failure is hidden', failure.tickMs);
     }
-    if (this.#deployed.version !== 'subject') return;
     for (const { action, tickMs } of this.#asked)
       if (action === 'trigger' && !this.#last.has(tickMs))
         this.fault('a trigger is blocked', tickMs);
@@ -193,11 +169,10 @@ class Operator {
   }
 
   async compareOutcomes() {
-    for (const { scheduledAtMs, outcome } of (await this.job.ticks?.({ limit: 2_000 })) ?? []) {
+    for (const { scheduledAtMs, outcome } of await this.job.ticks({ limit: 2_000 })) {
       const call = this.#last.get(scheduledAtMs);
       const allowed = [call?.ok ? 'succeeded' : 'skipped'];
-      const isUnrecorded = call === undefined && (scheduledAtMs <= START || this.wasOlder);
-      if (call?.isVague || call?.mayHaveRun || isUnrecorded) allowed.push('unknown');
+      if (call === undefined && scheduledAtMs <= START) allowed.push('unknown');
       if (!allowed.includes(outcome))
         this.fault(`the outcome is wrongly ${outcome}`, scheduledAtMs);
     }
@@ -218,10 +193,7 @@ class Operator {
     const { version, missed, retries } = deployed;
     const worker = await this.connect(version);
     const end = new AbortController();
-    const quiet = {
-      onError: () => undefined,
-      ...(version !== 'second' && { onNotice: () => undefined }),
-    };
+    const quiet = { onError: () => undefined, onNotice: () => undefined };
     const options = {
       cron: '0 * * * *',
       missed,
@@ -230,7 +202,7 @@ class Operator {
       signal: end.signal,
       ...quiet,
     };
-    const done = worker.client.schedule('job', options, (tick) => this.#onCall(deployed, tick));
+    const done = worker.client.schedule('job', options, (tick) => this.#onCall(tick));
     const stop = async () => {
       end.abort();
       await done;
@@ -238,7 +210,6 @@ class Operator {
     };
     this.#worker = { ...worker, stop };
     this.#deployed = deployed;
-    this.wasOlder ||= version !== 'subject';
   }
 
   async pass({ hours, fails }) {
@@ -246,8 +217,6 @@ class Operator {
     if (fails) this.#broken.add(toMs);
     await this.cluster.jumpTo(toMs + 60_000);
     this.#worker?.onJump();
-    // That release reads the cluster's time once a minute.
-    if (this.#deployed.version === 'second') await this.cluster.advance(61_000);
   }
 
   /** Misses some ticks, and asks for them before the job continues. */
@@ -304,7 +273,7 @@ class Operator {
   }
 
   async trigger({ copies, key }) {
-    const options = key !== undefined && this.job.ticks ? { key } : {};
+    const options = key === undefined ? {} : { key };
     const all = await Promise.all(
       Array.from({ length: copies }, () => this.#ask('trigger', options)),
     );
@@ -321,8 +290,7 @@ class Operator {
   }
 
   async retry({ what }) {
-    // The last release has neither option.
-    if (what === 'last' || !this.job.ticks) return this.#ask('retry', {});
+    if (what === 'last') return this.#ask('retry', {});
     if (what === 'all') return this.#ask('retry', { allFailed: true });
     const tick = this.calls.findLast(({ ok }) => ok)?.tickMs;
     if (tick === undefined) return;
@@ -332,9 +300,7 @@ class Operator {
 
   async skip({ what }) {
     const failed = { tick: this.#unrepaired()[0]?.tickMs };
-    const options = { current: {}, failed, all: this.job.ticks ? { allFailed: true } : failed }[
-      what
-    ];
+    const options = { current: {}, failed, all: { allFailed: true } }[what];
     const { ticksMs = [] } = (await this.#ask('skip', options)) ?? {};
     for (const tickMs of ticksMs) this.#skipped.add(tickMs);
     for (const tickMs of ticksMs) this.#skippedAtMs.set(tickMs, this.cluster.nowMs);
@@ -350,11 +316,6 @@ class Operator {
   }
 }
 
-async function librariesOf(context) {
-  const last = await libraryOf(context, '0.2.0');
-  return { subject: CURRENT, last, second: await libraryOf(context, '0.1.0') };
-}
-
 function tryPlan(libraries, [seed, first, plan]) {
   return withTestCluster({ nodes: 1, seed, limitMs: HOUR }, async (cluster) => {
     const operator = new Operator(cluster, libraries);
@@ -366,7 +327,7 @@ function tryPlan(libraries, [seed, first, plan]) {
 test('no request is lost or blocked, no success repeats, and no failure is hidden', {
   timeout: BUILD_MS + RUNS * 60_000,
 }, async (context) => {
-  const libraries = await librariesOf(context);
+  const libraries = { subject: CURRENT, last: await releasedLibrary(context) };
   let attempts = 0;
   const property = fc.asyncProperty(plans, async (plan) => {
     const { faults, calls } = await tryPlan(libraries, plan);

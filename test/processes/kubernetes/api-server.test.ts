@@ -91,15 +91,18 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
   const apply = 'kubectl -n raftd apply --validate=strict --warnings-as-errors';
   expect((await shell(`${apply} --dry-run=server -f all.json`)).match(/created/g)).toHaveLength(9);
 
-  // The manifest applies on top of the first one that was released.
+  // The manifest applies on top of the last one that was released.
   const manifest = 'packages/cli/deploy/kubernetes/raftd.yaml';
-  await shell(`git -C ${ROOT} show ${COMMITS['0.1.0']}:${manifest} | ${apply} -f -`);
+  await shell(`git -C ${ROOT} show ${COMMITS[LAST_RELEASE]}:${manifest} | ${apply} -f -`);
   expect(await shell(`${apply} -f ${ROOT}/${manifest}`)).toContain(
     'statefulset.apps/raftd configured',
   );
 });
 
-/** A site with a running API server, and with the released chart in `released`. */
+/**
+ * A site with a running API server, and with a released chart in `released`. Chart 0.2.0 gave
+ * volumes other names, which an upgrade must keep.
+ */
 async function startSite(context, release: Release = '0.2.0') {
   const site = makeSite(context);
   await startApiServer(context, site);

@@ -12,13 +12,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { requireProgram } from '../../src/index.js';
 import { blocksOf, docsPage, stepsOf } from '../../src/page.js';
+import { COMMITS, LAST_RELEASE } from '../../src/releases.js';
 import { Docker, DOCKERFILE, ENTRYPOINT, IMAGE_ENV } from './docker.js';
 import { all, DEPLOY, execute, hosts, read, ROOT } from './hosts.js';
 
 const PAGE = docsPage('operations/docker');
 const COMPOSE = join(DEPLOY, 'docker/compose.yaml');
 const NODES = ['raftd-1', 'raftd-2', 'raftd-3'];
-const RELEASE_1_0_0 = 'd5dbb0ba128be0e7ad9b6b8b0e2adea2a67c926b';
 
 const commands = (heading: string) => blocksOf(docsPage('operations/docker', heading), 'sh');
 
@@ -86,16 +86,16 @@ test('compose.yaml has the settings and limits of the chart', () => {
 });
 
 test('a worker keeps its grant through an upgrade, a renewal and a lost volume', async (context) => {
-  const show = ['-C', ROOT, 'show', `${RELEASE_1_0_0}:packages/cli/deploy/docker/compose.yaml`];
+  const show = [
+    '-C',
+    ROOT,
+    'show',
+    `${COMMITS[LAST_RELEASE]}:packages/cli/deploy/docker/compose.yaml`,
+  ];
   const { stdout: older } = await execute(requireProgram(context, 'git', show), show);
   const { site, docker, follow, writeOverride } = await makeSite();
-  // The file of 1.0.0 still forms a cluster without a variable, and leaves it open.
   writeFileSync(join(site.cwd, 'compose.yaml'), older);
-  await docker.shell(`${site.init}; sudo chown 1000 tls/n?.key; docker compose up --build --wait`);
-  await site.probe('/metrics', 200);
-
-  const [, logIn] = commands('Start three nodes');
-  await docker.shell(logIn.replace(/^docker .*/m, '') + ADD_USER);
+  await docker.shell(commands('Start three nodes').join('') + ADD_USER);
   writeOverride();
   await follow('Add a worker');
   const holders = async () =>
@@ -108,8 +108,6 @@ test('a worker keeps its grant through an upgrade, a renewal and a lost volume',
     expect(await holders()).toMatchObject([{ token }]);
   };
 
-  const steps = docsPage('operations/upgrading', 'With Docker Compose');
-  await docker.shell(all(steps, /`((?:raftctl|sudo) [^`]+)`/g).join('\n'));
   cpSync(COMPOSE, join(site.cwd, 'compose.yaml'));
   await follow('Upgrade');
   await expectGrant();

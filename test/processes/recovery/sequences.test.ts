@@ -207,7 +207,7 @@ async function restoreAsDocumented(site: Site) {
 
 async function followOperator(seed: number, context) {
   const beganMs = performance.now();
-  await using site = await Site.start(undefined, []);
+  await using site = await Site.start([]);
   await using workers = new Workers(site, performance.now() - beganMs);
   await context.expect.poll(() => workers.witnessed.size, { timeout: 60_000 }).toBe(3);
   expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({

@@ -3,17 +3,17 @@ import * as current from '@raftd/client';
 import type * as InternalModule from '@raftd/client/internal';
 import * as currentInternal from '@raftd/client/internal';
 
-import { buildRelease, type Release } from '../releases.js';
+import { buildRelease, LAST_RELEASE } from '../releases.js';
 
 export type Library = typeof ClientModule & typeof InternalModule;
 
 export const CURRENT: Library = { ...currentInternal, ...current };
 
-export async function libraryOf(
+/** The client of the last release. */
+export async function releasedLibrary(
   context: Parameters<typeof buildRelease>[0],
-  version: Release,
 ): Promise<Library> {
-  const release = await buildRelease(context, version);
+  const release = await buildRelease(context, LAST_RELEASE);
   return {
     ...(await release.load<typeof InternalModule>('@raftd/client/internal')),
     ...(await release.load<typeof ClientModule>('@raftd/client')),
@@ -28,7 +28,7 @@ interface Connected {
   onJump(): void;
 }
 
-/** Connects a client of any release to a cluster in virtual time. */
+/** Connects a client of either library to a cluster in virtual time. */
 export async function connectAs(
   { connectWith, onNodeClocksJumped }: Library,
   cluster: { connect(): Promise<ClientModule.Client> },
@@ -36,5 +36,5 @@ export async function connectAs(
   const process = await cluster.connect();
   const { ports } = currentInternal.coreOf(process);
   const client = await connectWith(ports, ['n1:7400'], { keepAlive: 'main' });
-  return { client, process, onJump: () => onNodeClocksJumped?.(ports.clock) };
+  return { client, process, onJump: () => onNodeClocksJumped(ports.clock) };
 }

@@ -1,4 +1,4 @@
-// Loaded into a node with `--import`. It stands in for the DNS and the delays of one site, and
+// Loaded into nodes and clients. It stands in for the DNS and the delays of one site, and
 // reads them for each connection from the file in `SITE_NETWORK`.
 
 import { readFileSync } from 'node:fs';
@@ -15,7 +15,9 @@ export interface Network {
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
 function network(): Network {
-  return JSON.parse(readFileSync(process.env['SITE_NETWORK'] ?? '', 'utf8')) as Network;
+  const path = process.env['SITE_NETWORK'];
+  if (path === undefined) return { routes: {}, delayMs: 0 };
+  return JSON.parse(readFileSync(path, 'utf8')) as Network;
 }
 
 const socket = Socket.prototype as unknown as { connect: Method };

@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, RaftdError } from '@raftd/client';
 import { allocatePorts, LocalCluster } from '@raftd/scripts';
 
-import type { Checkout } from '../checkout.js';
+import { STORED_PORTS } from '../fixtures/archive.js';
 import { grow, PATIENT } from '../members.js';
 import { type Ran, run } from '../run.js';
 import type { Network } from './network-hook.js';
@@ -21,6 +21,8 @@ import type { Network } from './network-hook.js';
 const HOOK = new URL('../../dist/recovery/network-hook.js', import.meta.url).href;
 const INHERITED = process.env['NODE_OPTIONS'] ?? '';
 const PORT_TRIES = 5;
+
+const portOf = (address: string): number => Number(address.split(':')[1]);
 
 export interface Grant {
   /** The node that the worker connected to. */
@@ -35,29 +37,21 @@ export interface Grant {
 export class Site {
   readonly cluster: LocalCluster;
   readonly backup: string;
-  /** Undefined for this checkout. It applies from the next command on. */
-  version: Checkout | undefined;
   /** By node, how far its clock is ahead from its next start on. */
   readonly clockOffsetsMs: Map<string, number> = new Map();
   /** By node, the id of the last start that its directory had recorded when it was started. */
   readonly #earlierStarts: Map<string, string | undefined> = new Map();
 
-  /** The site whose addresses this one has in `--peers`. */
-  readonly #names: Site;
+  /** By node, the address that this site has in `--peers`. */
+  readonly #names: ReadonlyMap<string, string>;
   #network: Network = { routes: {}, delayMs: 0 };
 
-  private constructor(
-    version: Checkout | undefined,
-    ports: readonly number[],
-    flags: readonly string[],
-    names?: Site,
-  ) {
+  private constructor(ports: readonly number[], flags: readonly string[], namedPorts = ports) {
     const directory = mkdtempSync(join(tmpdir(), 'raftd-'));
     const options = {
       nodes: ports.length,
       shippedTiming: true,
       flags,
-      bin: () => this.version?.bin('raftd'),
       wrapper: (id: string) => [
         'env',
         `SITE_NETWORK=${join(directory, 'network.json')}`,
@@ -66,18 +60,13 @@ export class Site {
     };
     this.cluster = new LocalCluster(options, ports, { directory, temporary: true });
     this.backup = join(directory, 'backup');
-    this.version = version;
-    this.#names = names ?? this;
+    this.#names = new Map(this.ids.map((id, at) => [id, `127.0.0.1:${namedPorts[at]}`]));
     for (const id of this.ids) this.misroute(id, undefined);
   }
 
-  static async start(
-    version?: Checkout,
-    flags: readonly string[] = PATIENT,
-    nodes = 3,
-  ): Promise<Site> {
+  static async start(flags: readonly string[] = PATIENT, nodes = 3): Promise<Site> {
     for (let attempt = 1; ; attempt += 1) {
-      const site = new Site(version, await allocatePorts(nodes), flags);
+      const site = new Site(await allocatePorts(nodes), flags);
       await site.start();
       if (site.running.length === nodes) return site;
       await site[Symbol.asyncDispose]();
@@ -88,7 +77,7 @@ export class Site {
 
   /** Starts n1 alone, and lets n2 and n3 join it. */
   static async grow(): Promise<Site> {
-    const site = await Site.start(undefined, PATIENT, 1);
+    const site = await Site.start(PATIENT, 1);
     await grow(site.cluster, 2);
     for (const id of site.ids) site.#earlierStarts.set(id, undefined);
     return site;
@@ -97,7 +86,15 @@ export class Site {
   /** Other machines, on which nothing runs yet. */
   static async beside(site: Site, hasSameNames: boolean, flags: readonly string[]): Promise<Site> {
     const ports = await allocatePorts(site.ids.length);
-    return new Site(site.version, ports, [...PATIENT, ...flags], hasSameNames ? site : undefined);
+    const named = hasSameNames ? site.ids.map((id) => portOf(site.cluster.address(id))) : ports;
+    return new Site(ports, [...PATIENT, ...flags], named);
+  }
+
+  /** Stopped nodes with the files of a fixture. Their stored addresses lead to free ports. */
+  static async from(fixture: string, nodes: number): Promise<Site> {
+    const site = new Site(await allocatePorts(nodes), PATIENT, STORED_PORTS);
+    cpSync(fixture, site.cluster.directory, { recursive: true });
+    return site;
   }
 
   get ids(): readonly string[] {
@@ -105,7 +102,18 @@ export class Site {
   }
 
   get peers(): string {
-    return this.ids.map((id) => `${id}=${this.#names.cluster.address(id)}`).join(',');
+    return this.ids.map((id) => `${id}=${this.#nameOf(id)}`).join(',');
+  }
+
+  /** A node that joined later has no other name than its address. */
+  #nameOf(id: string): string {
+    return this.#names.get(id) ?? this.cluster.address(id);
+  }
+
+  /** The variables with which a process resolves the site's names as its nodes do. */
+  get environment(): Record<string, string> {
+    const path = join(this.cluster.directory, 'network.json');
+    return { SITE_NETWORK: path, NODE_OPTIONS: `--import=${HOOK} ${INHERITED}` };
   }
 
   /** The flags that repair a node. One that began alone needs the addresses of the others. */
@@ -116,8 +124,8 @@ export class Site {
 
   /** Lets the name of `id` lead to that node of another site, or to the right one again. */
   misroute(id: string, to: Site | undefined): void {
-    const portOf = (site: Site): number => Number(site.cluster.address(id).split(':')[1]);
-    const routes = { ...this.#network.routes, [portOf(this.#names)]: portOf(to ?? this) };
+    const port = portOf((to ?? this).cluster.address(id));
+    const routes = { ...this.#network.routes, [portOf(this.#nameOf(id))]: port };
     this.#setNetwork({ ...this.#network, routes });
   }
 
@@ -153,7 +161,7 @@ export class Site {
 
   raftctl(args: readonly string[], id = ''): Promise<Ran> {
     const environment = { RAFTD_ENDPOINTS: this.cluster.endpoints, ...this.clockOf(id) };
-    return run('raftctl', args, { environment, bin: this.version?.bin('raftctl') });
+    return run('raftctl', args, { environment });
   }
 
   async stop(ids: readonly string[] = this.ids): Promise<void> {
@@ -171,7 +179,7 @@ export class Site {
 
   #place(id: string): readonly string[] {
     const address = this.cluster.address(id);
-    if (this.#names === this) return [];
+    if (this.#nameOf(id) === address) return [];
     return ['--peers', this.peers, '--listen', address, '--advertise', address];
   }
 

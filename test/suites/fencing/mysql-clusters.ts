@@ -5,9 +5,9 @@ import { readFileSync } from 'node:fs';
 import { allocatePorts, type DatabaseServer, startMariaDb, startMySql } from '@raftd/scripts';
 import { type Connection, createConnection } from 'mysql2/promise';
 import { expect } from 'vitest';
+import { GALERA_PROVIDER } from '../../src/fixtures/sql.js';
 import { isStopped } from '../../src/process-state.js';
 
-export const GALERA_PROVIDER = '/usr/lib/galera/libgalera_smm.so';
 const SLOW = { timeout: 120_000 };
 const marksOf = (node: number) => `lags.marks_${node}`;
 

@@ -1,10 +1,9 @@
-// Workers that find the fence through other search paths, privileges and releases.
+// Workers that find the fence through other search paths and privileges.
 
 import { createFence } from '@raftd/fencing/postgres';
 import { beforeEach, expect, test } from 'vitest';
-import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { A, B } from './guard.js';
-import { insert, LOG, recordWarnings, type SqlAdapter } from './sql-adapter.js';
+import { insert, LOG, type SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
 export function testPostgresAccess(sql: SqlAdapter) {
@@ -65,43 +64,5 @@ export function testPostgresAccess(sql: SqlAdapter) {
     const result = await outcome(writing);
     await pool.query('GRANT SELECT ON pg_catalog.pg_am TO PUBLIC');
     expect([result, await sql.values(LOG)]).toEqual(['ok', ['kept']]);
-  });
-
-  test('workers of 1.1.0 and new ones share a database, before and after its upgrade', {
-    timeout: BUILD_MS,
-  }, async (context) => {
-    const old = await (await buildRelease(context, '1.1.0')).load('@raftd/fencing/postgres');
-    await old.createFence(pool).protect('log', A.lock);
-    const worker = await sql.connectUnprivileged();
-    await pool.query('GRANT TRIGGER ON log TO worker');
-    const warnings = recordWarnings();
-    let { token } = A;
-    /** Starts a worker that takes over, and returns the codes of its warnings. */
-    const restart = async (create, db) => {
-      const [fence, before] = [create(db), warnings().length];
-      await fence.protect('log', A.lock);
-      await fence.write({ ...A, token: (token += 1n) }, insert('x'));
-      expect(await outcome(fence.raise({ ...A, token: token - 1n }))).toBe('FENCED');
-      expect(await outcome(insert('x')(db))).toBe('RF003');
-      return [
-        ...new Set(
-          warnings()
-            .slice(before)
-            .match(/RAFTD_\w+/g),
-        ),
-      ];
-    };
-    const source = () =>
-      sql.values("SELECT md5(pg_get_functiondef('raftd_fence_check'::regproc)) AS value");
-    const outdated = await source();
-    expect(await restart(createFence, worker)).toEqual(['RAFTD_FENCE_OUTDATED']);
-    expect(await restart(old.createFence, worker)).toEqual([]);
-    expect(await restart(createFence, pool)).toEqual([]);
-    const upgraded = await source();
-    expect(upgraded).not.toEqual(outdated);
-    for (const db of [worker, pool]) {
-      for (const create of [old.createFence, createFence, old.createFence])
-        expect([await restart(create, db), await source()]).toEqual([[], upgraded]);
-    }
   });
 }

@@ -3,7 +3,6 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { isStopped } from '../../src/process-state.js';
-import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { A, B } from './guard.js';
 import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
 import { gate, outcome } from './store-contract.js';
@@ -190,30 +189,4 @@ export function testTakeover(sql: SqlAdapter) {
       await fence.raise(B);
       expect(await resume()).not.toBe('ok');
     });
-
-  test('a released fence is upgraded in place, and serves both', {
-    timeout: BUILD_MS,
-  }, async (context) => {
-    const release = await buildRelease(context, '0.1.0');
-    const { createFence } = await release.load(`@raftd/fencing/${sql.dialect}`);
-    const released = async () => createFence(await sql.connect(), { idleTimeoutMs: 0 });
-    await (await released()).raise(A);
-    const resume = await pausedWrite(await released(), { ...A, held: false }, 'frozen');
-    expect(await outcome(hasty().raise({ ...A, token: A.token - 1n }))).toBe('FENCED');
-    // MariaDB gives this transaction the same id as the frozen one.
-    const reader = await sql.connect();
-    for (const text of ['BEGIN', LOG]) await reader.query(text);
-    await hasty().write(B, insert('current'));
-    await reader.query('COMMIT');
-    expect(await resume()).not.toBe('ok');
-    expect(await outcome((await released()).raise(A))).toBe('FENCED');
-
-    const resumeCurrent = await pausedWrite(patient(), B, 'current again');
-    const successor = (await released()).write(C, insert('released'));
-    await waiting(sql, 1);
-    await resumeCurrent();
-    await successor;
-    expect(await outcome(hasty().raise(B))).toBe('FENCED');
-    expect(await log()).toEqual(['current', 'current again', 'released']);
-  });
 }

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { FAMILIES, loadDump, LOCKS } from '../../../src/fixtures/sql.js';
 import { blocksOf, docsPage } from '../../../src/page.js';
 import { A } from '../guard.js';
 import { librariesOf, openLibrary } from '../libraries.mjs';
@@ -10,9 +11,8 @@ import { attempt } from '../sql-protection.js';
 import { outcome } from '../store-contract.js';
 import { type Database, MYSQLD, type Servers } from './servers.js';
 
-export const LOCKS = ['billing', "shard?'1:a", 'shard $1 \\ ä'];
-const [SHARDS, CUSTOMERS] = [{ prefix: 'shard' }, { prefix: 'customer/', column: 'customer' }];
-export const FAMILIES = [SHARDS, CUSTOMERS];
+export { FAMILIES, LOCKS };
+const [SHARDS, CUSTOMERS] = FAMILIES;
 /** The model writes only rows of the first customer. */
 const CUSTOMER_LOCKS = ['customer/1', 'customer/10'];
 const admits = (rule: Rule, lock: string) =>
@@ -104,6 +104,21 @@ export class Life {
     await this.beginEmpty(format);
     for (const table of this.tables) await this.#protect(table, [LOCKS[0]], {});
     await this.takeOver({ locks: LOCKS });
+    return this;
+  }
+
+  /** Begins with the dump of a fixture. */
+  async beginFrom({ directory, facts }) {
+    if (this.servers.dialect === 'mysql') await this.servers.replicate(this.#format);
+    this.db = await this.#create();
+    await loadDump(this.db.url(), directory);
+    for (const lock of LOCKS) this.#tokens.set(lock, BigInt(facts.token));
+    for (const table of this.tables) {
+      const ruleOf = (rule) => FAMILIES.find(({ prefix }) => prefix === rule.prefix) ?? rule;
+      table.locks = facts.tables[table.name].map(ruleOf);
+      if (this.servers.dialect === 'postgres')
+        await this.db.run(`ALTER TABLE ${table.name} OWNER TO worker`);
+    }
     return this;
   }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { BUILD_MS } from '../../../src/releases.js';
+import { openFixture } from '../../fixtures.js';
 import { recordWarnings } from '../sql-adapter.js';
 import { attempt } from '../sql-protection.js';
 import { outcome } from '../store-contract.js';
 import { LEVELS, type Life, LOCKS } from './life.js';
 
-export function testPostgres(begin: (format?: string, guards?) => Promise<Life>, loadRelease) {
+export function testPostgres(begin: (format?: string) => Promise<Life>) {
   test("another user's cascade, and its call of the worker's function, need no token", async () => {
     const life = await begin();
     await life.step('cascade');
@@ -46,13 +46,11 @@ export function testPostgres(begin: (format?: string, guards?) => Promise<Life>,
     },
   );
 
-  test('protect repairs functions that a library has altered', {
-    timeout: BUILD_MS,
-  }, async (context) => {
+  test('protect repairs functions that a library has altered', async () => {
     const life = await begin();
     const fence = life.guards.createFence(await life.db.as());
     await fence.install();
-    const released = (await loadRelease(context, '0.3.0')).SCHEMA_SQL;
+    const released = (await openFixture('0.3.0', 'postgres')).facts.scripts.schema;
     const throughKnex = released.replace('?', () => '$1');
     recordWarnings();
     await life.db.run(throughKnex);

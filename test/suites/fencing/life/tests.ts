@@ -2,13 +2,7 @@ import { findDatabaseProgram } from '@raftd/scripts';
 import fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { blocksOf, docsPage } from '../../../src/page.js';
-import {
-  BUILD_MS,
-  buildRelease,
-  forDataOf,
-  type Release,
-  releasesSince,
-} from '../../../src/releases.js';
+import { BUILD_MS } from '../../../src/releases.js';
 import { requireProgram } from '../../../src/require-program.js';
 import { openLibrary } from '../libraries.mjs';
 import { attempt } from '../sql-protection.js';
@@ -16,6 +10,7 @@ import { gate, outcome } from '../store-contract.js';
 import { FAMILIES, LEVELS, Life, livesOf, LOCKS, migratorsOf } from './life.js';
 import { testMySql } from './mysql.js';
 import { testPostgres } from './postgres.js';
+import { testReleases } from './releases.js';
 import { type Servers, startServers } from './servers.js';
 
 const LIVES = Number(process.env['RAFTD_LIVES'] ?? 2);
@@ -25,8 +20,6 @@ const AsyncFunction = (async () => {}).constructor;
 export function testLife(dialect: 'postgres' | 'mysql') {
   let servers: Servers;
   let guards;
-  const load = async (context, release: Release) =>
-    await (await buildRelease(context, release)).load(`@raftd/fencing/${dialect}`);
   const current = () =>
     dialect === 'mysql' ? import('@raftd/fencing/mysql') : import('@raftd/fencing/postgres');
 
@@ -39,7 +32,7 @@ export function testLife(dialect: 'postgres' | 'mysql') {
   }, BUILD_MS);
   afterAll(() => servers?.stop());
 
-  const begin = (format?: string, module = guards) => new Life(servers, module).begin(format);
+  const begin = (format?: string) => new Life(servers, guards).begin(format);
 
   const lives = fc.sample(livesOf(dialect, STEPS), LIVES);
   test.each(lives)(
@@ -178,30 +171,6 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     await life.verify();
   });
 
-  for (const release of releasesSince('0.3.0'))
-    test(
-      `the fence of ${release} is upgraded, and its workers keep working`,
-      forDataOf(release),
-      async (context) => {
-        const released = await load(context, release);
-        const life = await begin('ROW', released);
-        const act = (module, kind: string, choices = {}) =>
-          Object.assign(life, { guards: module }).step(kind, choices);
-        await act(guards, 'takeOver');
-        for (const table of [0, 1])
-          await act(guards, 'protectAtOnce', { table, locks: [LOCKS[0]] });
-        for (const kind of ['takeOver', 'cascade', 'fixByHand']) await act(released, kind);
-        await act(released, 'protectAtOnce', { locks: [LOCKS[1]] });
-        await act(guards, 'protectAtOnce', { byScript: true });
-        await act(released, 'unprotect', { table: 1 });
-
-        // A new database runs the old migration, and then the new one.
-        const { migrationStatements } = guards;
-        const both = (it) => [...released.migrationStatements(it), ...migrationStatements(it)];
-        await act({ ...guards, migrationStatements: both }, 'restoreData', { byScript: true });
-        await expect(act(released, 'takeOver')).resolves.toBeUndefined();
-      },
-    );
-
-  (dialect === 'mysql' ? testMySql : testPostgres)(begin, load);
+  testReleases(dialect, () => new Life(servers, guards));
+  (dialect === 'mysql' ? testMySql : testPostgres)(begin);
 }
