@@ -55,12 +55,9 @@ export function sessionOf(client: number): SessionId {
 }
 
 /** The first entry of the log. Tokens count from 1. */
-export function initialize(): LoggedCommand {
-  const fields = {
-    tokenBase: 0n as FencingToken,
-    settings: DEFAULT_SETTINGS,
-    featureLevel: FEATURE_LEVEL,
-  };
+export function initialize({ acquires }: LeaseConfig): LoggedCommand {
+  const featureLevel = acquires ? FEATURE_LEVEL : 1;
+  const fields = { tokenBase: 0n as FencingToken, settings: DEFAULT_SETTINGS, featureLevel };
   return { stamp: undefined, command: { type: 'initialize', ...fields } };
 }
 

@@ -56,7 +56,7 @@ export class ReplicatedMachine {
   /** Returns the state after the `initialize` entry. */
   first(): MachineNode {
     const machine = this.#replay([]);
-    const payload = this.#table.encode(initialize());
+    const payload = this.#table.encode(initialize(this.#config));
     machine.apply(1, 0, payload);
     const leases = Array.from({ length: this.#config.clients }, () => ({
       granted: false,
