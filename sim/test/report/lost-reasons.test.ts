@@ -8,7 +8,7 @@ const plan = handMadePlan(
   [
     [3_000, { type: 'crash', node: 'leader', landed: 'nothing' }],
     [3_001, { type: 'restart-all' }],
-    [5_000, { type: 'crash', node: 'leader', landed: 'nothing' }],
+    [5_020, { type: 'crash', node: 'leader', landed: 'nothing' }],
     [7_000, { type: 'restart-all' }],
   ],
   {
