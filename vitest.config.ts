@@ -65,7 +65,7 @@ export default defineConfig(({ mode }) => ({
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
     expect: { poll: { timeout: 60_000, interval: 50 } },
     // The soak jobs of these names run the tests that have them.
-    tags: [{ name: 'releases' }, { name: 'programs' }, { name: 'stores' }],
+    tags: [{ name: 'programs' }, { name: 'stores' }],
     setupFiles: ['test/suites/property-seed.ts', 'test/suites/expected-outages.ts'],
     server: { deps: { external: [BUILT] } },
     projects: Object.entries(PROJECTS).map(([name, test]) => ({

@@ -21,7 +21,7 @@ interface Run {
 
 const projects = (...names: readonly string[]): readonly string[] => [
   ...names.map((name) => `--project=${name}`),
-  ...['releases', 'programs', 'stores'].map((tag) => `--tags-filter=!${tag}`),
+  ...['programs', 'stores'].map((tag) => `--tags-filter=!${tag}`),
 ];
 const QUICK = [...projects('smoke', 'unit', 'isolated', 'mocks'), '--reporter=minimal'];
 const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly Run[]>> = {

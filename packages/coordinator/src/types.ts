@@ -136,7 +136,7 @@ export interface Settings {
    * that the reply to an applied transaction can be delivered.
    */
   readonly txnReplyBytesMax: number;
-  /** Limits on the election history. Default: `DEFAULT_HISTORY`. If unset, the field is not encoded. */
+  /** Limits on the election history. Default: `DEFAULT_HISTORY`, which is not encoded. */
   readonly history?: HistoryLimits | undefined;
 }
 

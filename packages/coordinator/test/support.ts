@@ -55,7 +55,6 @@ export const token = (value: bigint): FencingToken => value as FencingToken;
 export const TOKEN_BASE = 1000n;
 
 type Sub<T, K extends T extends { type: unknown } ? T['type'] : never> = Extract<T, { type: K }>;
-type ResultOf<K extends CommandResult['type']> = Sub<CommandResult, K>;
 
 export interface TestOptions {
   readonly settings?: Partial<Settings>;

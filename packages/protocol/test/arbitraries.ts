@@ -1,6 +1,5 @@
 import fc, { type Arbitrary } from 'fast-check';
 import {
-  type ByteString,
   type ChangeEvent,
   type ClientCommand,
   type ClientRequest,
@@ -529,5 +528,3 @@ export const snapshotPart = as<SnapshotPart>(
     variant('records', { appliedIndex: natural, part: natural, records: few(snapshotRecord) }),
   ),
 );
-
-const anyKey: Arbitrary<ByteString> = bound;

@@ -39,7 +39,9 @@ async function listenerOf(subprotocol: string) {
 
 const tooOld = (who: string) => ({
   code: 'UNSUPPORTED_VERSION',
-  message: `${who} runs a release before 0.7.0, which does not work with raftd ${version}: upgrade it`,
+  message:
+    `${who} runs a release before 0.7.0, ` +
+    `which does not work with raftd ${version}: upgrade it`,
 });
 
 test('a side that also offers the older versions, as 1.2.0 does, gets version 8', async () => {

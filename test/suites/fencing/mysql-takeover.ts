@@ -29,9 +29,7 @@ export function testMySqlTakeover(sql: SqlAdapter, isMariaDb: boolean) {
     ];
     const copy = `SELECT * FROM raftd_fence
       WHERE id = UNHEX(SHA2('${A.lock}', 256)) LOCK IN SHARE MODE`;
-    // Only a transaction that has written has an id in the list.
-    const statements = ['BEGIN', "INSERT INTO log (value) VALUES ('copy')", copy];
-    for (const db of [movesOn, stays]) for (const text of statements) await db.query(text);
+    for (const db of [movesOn, stays]) for (const text of ['BEGIN', copy]) await db.query(text);
     const single = sql.pool(1);
     const fence = createFence(single, { takeoverAfterMs: 1_000 });
     await fence.install();

@@ -1,5 +1,4 @@
 import type { ClientCommand, Stamp } from '../commands/commands.js';
-import { refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
 import { onLeaseGrant, onLeaseRevoke } from '../leases/leases.js';
 import { refuseIfLate } from '../leases/sessions.js';

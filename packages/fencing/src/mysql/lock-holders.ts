@@ -46,18 +46,21 @@ async function inMariaDb(db: Connection, waiter: number, table: string): Promise
   const nonce = randomUUID();
   await db.query('START TRANSACTION');
   await db.query(`SELECT 1 FROM ${table} LIMIT 1`);
-  // All transactions that have only read share the id 0. A guard's transaction has its own.
-  return await rows(
+  const found = await rows(
     db,
-    `/* ${nonce} */ SELECT DISTINCT h.trx_mysql_thread_id AS id
+    `/* ${nonce} */ SELECT h.trx_mysql_thread_id AS id, h.trx_id = 0 AS unnamed, COUNT(*) AS locks
     FROM information_schema.innodb_lock_waits waits
     JOIN information_schema.innodb_trx w ON w.trx_id = waits.requesting_trx_id
     JOIN information_schema.innodb_trx h ON h.trx_id = waits.blocking_trx_id
     JOIN information_schema.innodb_trx self ON self.trx_mysql_thread_id = CONNECTION_ID()
     WHERE w.trx_mysql_thread_id = ${waiter} AND INSTR(self.trx_query, '${nonce}')
-      AND h.trx_id <> 0 AND h.trx_rows_locked > 0
-      AND NOT h.trx_requested_lock_id <=> waits.blocking_lock_id`,
+      AND h.trx_rows_locked > 0 AND NOT h.trx_requested_lock_id <=> waits.blocking_lock_id
+    GROUP BY 1, 2`,
   ).finally(() => db.query('COMMIT'));
+  // All transactions that have only read have id 0, and one of them, such as a backup, may hold the
+  // lock. They count as holders only if their number equals that of the blocking locks.
+  const unnamed = found.filter((row) => Number(row['unnamed']) === 1);
+  return found.filter((row) => !unnamed.includes(row) || Number(row['locks']) === unnamed.length);
 }
 
 async function rows(db: Connection, sql: string): Promise<RowDataPacket[]> {

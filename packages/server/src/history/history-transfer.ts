@@ -59,7 +59,7 @@ export function serveHistory(
 
 /**
  * Copies missing history from other members, newest block first. A node lacks history after it
- * installs a snapshot, finds a damaged block, or starts on data from before 0.2.0, which has no history.
+ * installs a snapshot, finds a damaged block, or starts on data without a history.
  */
 export class HistoryFetcher {
   readonly #stored: StoredHistory;

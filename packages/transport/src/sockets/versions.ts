@@ -22,6 +22,7 @@ export function chooseSubprotocol(offered: readonly string[]): string | undefine
 /** The error for a connection that has negotiated a refused subprotocol with `other`. */
 export function versionRefusal(subprotocol: string, other: string): ErrorBody | undefined {
   if (!REFUSED_SUBPROTOCOLS.includes(subprotocol)) return undefined;
-  const message = `${other} runs a release before 0.7.0, which does not work with raftd ${RELEASE}: upgrade it`;
-  return errorBody('UNSUPPORTED_VERSION', message, { theirs: subprotocol, ours: SUBPROTOCOL });
+  const fact = `${other} runs a release before 0.7.0, which does not work with raftd ${RELEASE}`;
+  const details = { theirs: subprotocol, ours: SUBPROTOCOL };
+  return errorBody('UNSUPPORTED_VERSION', `${fact}: upgrade it`, details);
 }

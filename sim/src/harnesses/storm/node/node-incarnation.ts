@@ -368,7 +368,7 @@ function optionsOf(
   { id, disk }: IncarnationHost,
   content: DiskContent,
   members: readonly MemberAddress[],
-  { profile, eventQueue }: NodeDependencies,
+  { profile }: NodeDependencies,
 ): ServerOptions {
   const { hardState, entries, incarnation, cluster } = content;
   const { windowEventsMax, pipelinedRequestsMax, snapshots, quotaBytes } = profile;
