@@ -46,7 +46,7 @@ const STEPS: readonly Step[] = [
   {
     name: 'unused',
     // The second run finds package sources that only tests use.
-    commands: [[KNIP], [KNIP, '--production', '--include', 'files,unlisted']],
+    commands: [[KNIP], [KNIP, '--production', '--exclude', 'exports,types']],
     hint: 'unused files and exports, and undeclared dependencies; see knip.json',
   },
   {
