@@ -137,7 +137,7 @@ export function certificateLayouts(ssl: OpenSsl, root: Issued): Layouts {
 }
 
 function vault({ ca, chain, key, leaf, middle, other, good }: Parts): Layouts {
-  const bundle = key + chain.trim();
+  const bundle = key.trim() + chain.trim();
   return {
     'Vault: fields without a final newline': {
       ca: ca.trim(),

@@ -3,6 +3,7 @@ import { rootCertificates } from 'node:tls';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CertificateError, loadCertificates, readPems } from '../src/index.js';
+import { privateKeyIn } from '../src/tls/certificates.js';
 
 const RUNS = 500;
 const [one, two] = rootCertificates;
@@ -29,6 +30,7 @@ test.each([
   ['a missing line', one.replace(/\n.*/, ''), /damaged/],
   ['indented lines', `${one}\n${two.replace(/^/gm, '    ')}`, /indented or joined/],
   ['spaces for line breaks', `${one}\n${two.replaceAll('\n', ' ')}`, /indented or joined/],
+  ['blank lines', one.replaceAll('\n', '\n\n'), /indented or joined, or has blank/],
   ['UTF-16', Buffer.from(`\uFEFF${one}`, 'utf16le'), /save it as UTF-8 text, not as UTF-16/],
   ['too many bytes', one.padEnd(2 ** 21 + 1), /at most 2097152 bytes/],
 ])('a CA file with %s is refused', (_, ca, cause) => {
@@ -37,12 +39,21 @@ test.each([
 
 test.each([
   ['indented', key.replace(/^/gm, '  '), /indented or joined/],
-  ['joined to a certificate', key.trim() + one, /indented or joined/],
   ['in UTF-16', Buffer.from(`\uFEFF${key}`, 'utf16le'), /not as UTF-16/],
   // This key is read, and only then found to belong to another certificate.
   ['saved on Windows', `\uFEFF${key.replaceAll('\n', '\r\n')}`, /^does not match/],
 ])('the error for a key that is %s names the cause', (_, saved, cause) => {
   expect(() => load({ cert: one, key: saved })).toThrow(cause);
+});
+
+// Bun and Deno read only a key that has no other text around it.
+test.each([
+  ['a blank line', `${key}\n`],
+  ['a byte order mark', `\uFEFF${key}`],
+  ['a certificate', `${one}\n${key.trim()}${two}`],
+  ['quotes', `"${key.trim()}"`],
+])('only the key is passed on from a text with %s', (_, text) => {
+  expect(privateKeyIn(text)).toBe(key);
 });
 
 test('mutated PEM text gives a CertificateError, or certificates that OpenSSL reads unchanged', () => {

@@ -8,6 +8,7 @@ const PEM_BYTES_MAX = 2 * 1024 * 1024;
 /** A certificate, with any of the labels that OpenSSL accepts, and its first or last line. */
 const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----[^-]*-----END \1-----/g;
 const BOUNDARY = /-----(BEGIN|END) (TRUSTED |X509 )?CERTIFICATE-----/g;
+const PRIVATE_KEY = /-----BEGIN ((?:[A-Z0-9]+ )?PRIVATE KEY)-----[^-]*-----END \1-----/;
 
 /** PEM data, or the path of a PEM file. */
 export type PemSource = string | Uint8Array;
@@ -59,7 +60,7 @@ export function isSamePems(one: Pems, other: Pems): boolean {
 export function loadCertificates(pems: Pems): LoadedCertificates {
   const ca = pems.ca === undefined ? undefined : parseCertificates('ca', pems.ca);
   const cert = pems.cert === undefined ? undefined : parseCertificates('cert', pems.cert);
-  const { key } = pems;
+  const key = pems.key === undefined ? undefined : privateKeyIn(pems.key);
   const chain = cert?.certificates ?? [];
   const [own] = chain;
   if (own !== undefined) {
@@ -84,6 +85,12 @@ export function loadCertificates(pems: Pems): LoadedCertificates {
   };
   const context = attempt('cert', 'cannot be used', () => createSecureContext(normalized));
   return { pems, normalized, context, chain, authorities: ca?.certificates ?? [] };
+}
+
+/** The first private key in the text. Bun and Deno read none that has other text around it. */
+export function privateKeyIn(pem: string): string {
+  const block = PRIVATE_KEY.exec(pem)?.[0];
+  return block === undefined ? pem : `${block}\n`;
 }
 
 function readPem(field: Field, source: PemSource): string {
@@ -131,8 +138,8 @@ function parseCertificates(
 /** The likely reason why OpenSSL cannot read the text, with its remedy. Empty if none is known. */
 function hintFor(pem: string): string {
   if (pem.includes('\0')) return '; save it as UTF-8 text, not as UTF-16 or DER';
-  const isMisplaced = /[^\n\uFEFF]-----(BEGIN|END) /.test(pem);
-  return isMisplaced ? '; its lines are indented or joined, so restore the original lines' : '';
+  const isMisplaced = /[^\n\uFEFF]-----(BEGIN|END) |-----\r?\n\r?\n/.test(pem);
+  return isMisplaced ? '; it is indented or joined, or has blank lines: restore its lines' : '';
 }
 
 /** Runs `action`, and turns any exception into a `CertificateError` that states `problem`. */
