@@ -35,7 +35,7 @@ interface Ignored {
 const MISPLACED_DATA =
   'if the node has run like this before, first find its data, which may be in the default ' +
   'directory or in one whose name ends in a carriage return, and give that directory the ' +
-  "intended name (in bash: mv data$'\\r' data)";
+  "intended name (in bash: mv -T data$'\\r' data)";
 
 /**
  * Combines flags, environment and config file. An unknown variable or a repeated setting causes a

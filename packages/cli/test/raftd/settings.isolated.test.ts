@@ -55,7 +55,7 @@ test('a directory whose name ends in a carriage return stays reachable', ({ skip
   skip(process.platform === 'win32', 'needs Unix file names');
   const RAFTD_DATA_DIR = join(scratch, 'saved\r');
   mkdirSync(join(RAFTD_DATA_DIR, 'db'), { recursive: true });
-  expect(errorOf([], { RAFTD_DATA_DIR }).message).toContain("mv data$'\\r' data");
+  expect(errorOf([], { RAFTD_DATA_DIR }).message).toContain("mv -T data$'\\r' data");
   expect(settingsOf(['--data-dir', RAFTD_DATA_DIR]).dataDirectory).toBe(RAFTD_DATA_DIR);
 });
 
