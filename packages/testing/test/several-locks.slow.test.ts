@@ -293,7 +293,7 @@ scenario(
       .run({ maxHoldMs: 100 }, (lock) => ((signal = lock.signal), cluster.advance(200)))
       .catch((thrown) => thrown);
     expect(error).toMatchObject({ class: 'indeterminate', details: { body: 'returned' } });
-    expect(error).toBe(signal.reason);
+    expect(error).toMatchObject({ reason: 'held-too-long', message: signal.reason.message });
   },
 );
 

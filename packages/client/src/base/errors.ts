@@ -60,12 +60,17 @@ export class LeadershipLostError extends RaftdError {
 export type BodyState = 'not-started' | 'running' | 'threw' | 'returned';
 
 /**
- * Records in an error of `run()` that the callback has started, and so may have had effects. The
- * error is changed in place, so that it still equals `signal.reason` or what the callback threw.
+ * A copy of an error of `run()` that says that the callback has started, and so may have had
+ * effects. The error itself must not change: it can be the reason of an outer call's signal, and
+ * that call decides by its class whether to try again.
  */
 export function afterBody(error: RaftdError, body: BodyState): RaftdError {
-  const kind = error.class === 'rejected' ? 'indeterminate' : error.class;
-  return Object.assign(error, { class: kind, details: { ...error.details, body } });
+  const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error)) as RaftdError;
+  return Object.assign(Object.defineProperties(copy, Object.getOwnPropertyDescriptors(error)), {
+    stack: error.stack,
+    class: error.class === 'rejected' ? 'indeterminate' : error.class,
+    details: { ...error.details, body },
+  });
 }
 
 /** The reason of an aborted `lease.signal`. */

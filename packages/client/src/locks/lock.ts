@@ -110,7 +110,7 @@ export async function runLocked<T>(
     if (end.type === 'returned') state = 'returned';
     return valueOf(end);
   } catch (error) {
-    throw withBodyState(error, state);
+    throw withBodyState(error, state, options.signal);
   }
 }
 
@@ -124,14 +124,12 @@ export function valueOf<T>(end: WorkEnd<T>): T {
   throw loss?.reason === 'aborted' ? loss.cause : loss;
 }
 
-/**
- * Adds `details.body` to an error. CLIENT_CLOSED is copied, because one such error serves all calls
- * of a client.
- */
-export function withBodyState(error: unknown, body: BodyState): unknown {
+/** Returns a copy of the error with `details.body`. The reason of the caller's `signal` is kept. */
+export function withBodyState(error: unknown, body: BodyState, signal?: AbortSignal): unknown {
   if (!(error instanceof RaftdError) || isStuck(error)) return error;
   const hasRun = body !== 'not-started';
-  if (error.code !== 'CLIENT_CLOSED') return hasRun ? afterBody(error, body) : error;
+  if (error.code !== 'CLIENT_CLOSED')
+    return hasRun && error !== signal?.reason ? afterBody(error, body) : error;
   return new RaftdError(
     error.code,
     hasRun ? `the client is closed; the body ${body}` : error.message,

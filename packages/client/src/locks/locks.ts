@@ -149,7 +149,7 @@ export class Locks {
       const [end] = (await Promise.all(works)) as [WorkEnd<T>];
       return valueOf({ ...end, loss: running === undefined ? signal.reason : loss });
     } catch (error) {
-      throw withBodyState(error, state);
+      throw withBodyState(error, state, options.signal);
     }
   }
 

@@ -11,9 +11,8 @@ export const SEE_STATUS: string = `compare raftctl status here and ${ON_A_NODE}`
 
 /** Rethrows the error of a connected client, with `SEE_STATUS` if it is UNAVAILABLE. */
 export function throwWithAdvice(error: unknown): never {
-  if (error instanceof RaftdError && error.code === 'UNAVAILABLE')
-    error.message += `; ${SEE_STATUS}`;
-  throw error;
+  if (!(error instanceof RaftdError) || error.code !== 'UNAVAILABLE') throw error;
+  throw new RaftdError(error.code, `${error.message}; ${SEE_STATUS}`, error);
 }
 
 /** Lists nodes by their id, or by their address if the id is unknown. */
