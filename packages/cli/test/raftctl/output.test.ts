@@ -2,6 +2,7 @@ import { jsonBytes } from '@raftd/protocol';
 import { expect, test } from 'vitest';
 
 import { type Output, type OutputFormat, outputTo } from '../../src/raftctl/output/output.js';
+import { table } from '../../src/raftctl/output/table.js';
 
 /** Runs `use` and returns what it wrote. `isTTY` selects a simulated terminal or pipe. */
 async function written(
@@ -105,4 +106,8 @@ test('JSON has the same text, and no character that a terminal acts on', async (
   const list = await written((output) => output.list([]).add([{ key: HOSTILE }], []), 'json');
   expect(JSON.parse(document)).toEqual([HOSTILE]);
   expect(document.trimEnd() + list).toMatch(/^[ -~]+$/);
+});
+
+test('a table escapes the control characters in its headings', async () => {
+  expect(await table(['job\u001b[2J'], [['a']])).toBe('job\\u001b[2J\na\n');
 });

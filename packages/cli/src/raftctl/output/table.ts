@@ -32,7 +32,7 @@ export class GrowingTable {
   /** Formats the rows, with the headings before the first batch. Escapes control characters. */
   async draw(rows: readonly (readonly Cell[])[]): Promise<string> {
     const texts = rows.map((row) => this.#headings.map((_, column) => formatCell(row[column])));
-    if (!this.#hasHeadings) texts.unshift([...this.#headings]);
+    if (!this.#hasHeadings) texts.unshift(this.#headings.map(formatCell));
     this.#hasHeadings = true;
     const widthOf = await widthFunction(texts);
     for (const row of texts) {
