@@ -103,6 +103,15 @@ test('raftctl job and doctor show why a run failed, and a retry has the same key
     expect((await shared.raftctl(['job', command, 'nigthly'])).code).toBe(3);
 });
 
+test('--keep-stderr stores no part of a password, wherever the kept text begins', async () => {
+  const script = `printf "postgres://app:%0200d@db is ${'x'.repeat(600)}" 7 >&2; exit 3`;
+  startCron('secret', script, ['--keep-stderr']);
+  const job = shared.client.job('secret');
+  await expect.poll(() => job.trigger(), EVENTUALLY).toBeDefined();
+  const failure = async () => (await job.runs()).find(({ result }) => result === 'failed')?.error;
+  await expect.poll(failure, EVENTUALLY).toContain('postgres://app:***@db is x');
+});
+
 test('--keep-stderr stores how stderr ends and passes all of it on, and the default stores none', async () => {
   const script =
     'echo first >&2; seq -s, 300 >&2; echo "$RAFTD_CAUSE on $RAFTD_DATE" >/dev/stderr; exit 3';

@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 
+import { withoutSecrets } from '@raftd/client/internal';
+
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { stderrDrained, writeStderr } from './error-output.js';
@@ -14,6 +16,9 @@ import { stderrDrained, writeStderr } from './error-output.js';
  * bytes that the job history stores for an error.
  */
 const TAIL_BYTES = 700;
+
+/** How much is searched for secrets, so that the kept text does not begin inside one. */
+const SEARCHED_BYTES = 16 * 1024;
 
 /** Passes a command's stderr on to that of raftctl, and keeps the last `TAIL_BYTES` of it. */
 export class StderrTail {
@@ -29,7 +34,7 @@ export class StderrTail {
     this.fd = writeFd;
     this.#reader = new Socket({ fd: readFd, readable: true, writable: false });
     this.#reader.on('data', (chunk: Buffer) => {
-      this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-TAIL_BYTES);
+      this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-SEARCHED_BYTES);
       if (writeStderr(chunk) || this.#isTaking) return;
       this.#reader.pause();
       void stderrDrained().then(() => this.#reader.resume());
@@ -44,7 +49,8 @@ export class StderrTail {
     await setImmediate();
     await setImmediate();
     this.#isTaking = false;
-    const text = this.#tail.toString().replace(/^\ufffd+/, '');
+    const tail = Buffer.from(withoutSecrets(this.#tail.toString())).subarray(-TAIL_BYTES);
+    const text = tail.toString().replace(/^\ufffd+/, '');
     this.#tail = Buffer.alloc(0);
     return text.trim();
   }

@@ -2,6 +2,7 @@
 // child processes, or the program closes a pool or browser that the job uses.
 
 import { errorFields } from '../../base/error-text.js';
+import { withoutSecrets } from '../../base/secrets.js';
 import type { Cancel } from '../../base/ports.js';
 import { handlesStopSignal, onStopSignal } from '../../base/stop-signals.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
@@ -44,7 +45,7 @@ export class DeploymentWatch {
     const interrupt = (): void => {
       this.#onSignal = undefined;
       const what = 'threw while a signal was stopping the worker';
-      const text = errorFields(error).error.slice(0, ERROR_CHARS_MAX).trim();
+      const text = withoutSecrets(errorFields(error).error).slice(0, ERROR_CHARS_MAX).trim();
       this.interruption = `the job ${what} (${text})`;
       reportErrorNow(this.#ports, `job '${name}' ${what}`, error);
     };

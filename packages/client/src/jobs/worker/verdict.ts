@@ -3,6 +3,7 @@
 import type { JobRequest, JobRun, Unfinished } from '@raftd/jobs';
 import type { Ending } from '../../base/endings.js';
 import { errorFields } from '../../base/error-text.js';
+import { withoutSecrets } from '../../base/secrets.js';
 import type { AttemptEnd } from './run-attempt.js';
 import type { Plan } from './options.js';
 
@@ -26,7 +27,8 @@ export function verdictOn(
   if (end.type === 'succeeded') return { type: 'completed', details: {} };
   if (end.type === 'skipped')
     return { type: 'skipped', details: { user: end.skip?.user, reason: end.skip?.reason } };
-  const details = errorFields(end.error);
+  const fields = errorFields(end.error);
+  const details = { ...fields, error: withoutSecrets(fields.error) };
   if (end.type === 'failed' || end.type === 'timed-out') {
     // The worker has survived this attempt, which ends a series of crashes.
     const open = { ...tick, failures: tick.failures + 1, crashes: 0 };
