@@ -88,12 +88,27 @@ describe.each(RUN_ONCE)('the error of a %s whose body has started', (kind) => {
   const failureOf = (worker, options, body) =>
     KINDS[kind](worker, 'inner', options, body).catch((error) => error);
 
-  test("is the reason of the caller's signal itself", () =>
+  const abortOuter = async (cluster, end) => {
+    const worker = await cluster.connect();
+    const outer = await worker.lock('outer').acquire();
+    const { signal } = outer;
+    const error = await failureOf(worker, { signal }, (own) =>
+      outer.release().then(() => end(own)),
+    );
+    return { error, reason: signal.reason };
+  };
+
+  test("is the reason of the caller's signal itself, if the body stops early", () =>
     withTestCluster({ nodes: 1 }, async (cluster) => {
-      const worker = await cluster.connect();
-      const outer = await worker.lock('outer').acquire();
-      const error = await failureOf(worker, { signal: outer.signal }, () => outer.release());
-      expect(error).toBe(outer.signal.reason);
+      const { error, reason } = await abortOuter(cluster, (own) => own.throwIfAborted());
+      expect(error).toBe(reason);
+    }));
+
+  test('says that the body returned, although the signal had aborted', () =>
+    withTestCluster({ nodes: 1 }, async (cluster) => {
+      const { error, reason } = await abortOuter(cluster, () => 'done');
+      expect(error).toMatchObject({ class: 'indeterminate', details: { body: 'returned' } });
+      expect([reason.class, reason.details.body]).toEqual(['rejected', undefined]);
     }));
 
   test('says so in a copy, if the body threw an error that others hold too', () =>

@@ -75,7 +75,7 @@ export class Lock {
    * Resolves with the callback's value, or rejects with its error, `signal.reason` or
    * LEADERSHIP_LOST. Also rejects if the lock is not acquired, for example within `waitMs`.
    * Once the callback has started, no `RaftdError` has the class `rejected`, and `details.body` is
-   * `returned`, `threw` or `running`.
+   * `returned`, `threw` or `running`. Only `signal.reason` itself lacks that, after an early stop.
    */
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions | undefined, body: LockBody<T>): Promise<T>;
@@ -124,12 +124,15 @@ export function valueOf<T>(end: WorkEnd<T>): T {
   throw loss?.reason === 'aborted' ? loss.cause : loss;
 }
 
-/** Returns a copy of the error with `details.body`. The reason of the caller's `signal` is kept. */
+/**
+ * Returns a copy of the error with `details.body`. The reason of the caller's `signal` is passed on
+ * itself, so that the caller can recognize it, unless it would hide that the body has finished.
+ */
 export function withBodyState(error: unknown, body: BodyState, signal?: AbortSignal): unknown {
   if (!(error instanceof RaftdError) || isStuck(error)) return error;
   const hasRun = body !== 'not-started';
-  if (error.code !== 'CLIENT_CLOSED')
-    return hasRun && error !== signal?.reason ? afterBody(error, body) : error;
+  const isAbort = error === signal?.reason && body !== 'returned';
+  if (error.code !== 'CLIENT_CLOSED') return hasRun && !isAbort ? afterBody(error, body) : error;
   return new RaftdError(
     error.code,
     hasRun ? `the client is closed; the body ${body}` : error.message,
