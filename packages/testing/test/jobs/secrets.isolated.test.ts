@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { withTestCluster } from '../../src/index.js';
 import { HOUR, worker } from './worker.js';
 
@@ -27,10 +27,16 @@ test.each([
   ['key s3cret-long', { A_KEY: 's3cret', AWS_SECRET_ACCESS_KEY: 's3cret-long' }, 'key ***'],
   ['GET /?k=s3cret%2F1', { STRIPE_KEY: 's3cret/1' }, 'GET /?k=***'],
   ['mysql -ps3cret', { DATABASE_URL: 'mysql://app:s3cret@db/shop' }, 'mysql -p***'],
+  ['mysql -ps3cret@1', { DATABASE_URL: 'mysql://app:s3cret%401@db/shop' }, 'mysql -p***'],
+  ['{"p":"s3cret\\"1"}', { DB_PW: 's3cret"1' }, '{"p":"***"}'],
+  ['bad s3cret-key', { SECRET_KEY_BASE: 's3cret-key' }, 'bad ***'],
+  ['clone https://ghp_s3cret0123456789@git/shop', {}, 'clone https://***@git/shop'],
+  ['GET https://maps/?api_key=s3cret&z=1', {}, 'GET https://maps/?api_key=***&z=1'],
+  ['a\n    at ws://a:s3cret@db (/x.js:1:1)', {}, 'a\n    at ws://a:***@db (/x.js:1:1)'],
 ])('the history hides the secret in %s', async (message, variables, expected) => {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
-  const { text, keys } = await stored(new Error('failed', { cause: new Error(message) }));
-  expect(text).toBe(`failed: ${expected}`);
+  const { text, keys } = await stored(new Error(message, { cause: new Error(`(${message} )`) }));
+  expect(text).toBe(`${expected}: (${expected} )`);
   expect(keys).not.toContain('s3cret');
 });
 
@@ -44,7 +50,17 @@ test.each([
   ['git@example.com:shop.git ssh://git@example.com:22/shop', {}],
   ['no such file /srv/shop/key.pem', { PWD: '/srv/shop', RAFTD_TLS_KEY: '/srv/shop/key.pem' }],
   ['1 of 30 rows is not true', { TOKEN_TTL: '30', USE_TOKEN: 'true', KEYBOARD: 'rows' }],
+  ['{"url":"http://api:8080","user":"ada@example.com"}', {}],
+  ['GET http://[::1]:8080/users/ada@example.com', {}],
+  ['update reports/3600.csv', { SORT_KEY: 'date', S3_KEY_PREFIX: 'reports', TOKEN_TTL: '3600' }],
 ])('the history keeps %s', async (message, variables) => {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
   expect((await stored(new Error(message))).text).toBe(message);
+});
+
+test('a tick fails as usual if a test has put a number into process.env', async () => {
+  const { env } = process;
+  onTestFinished(() => void (process.env = env));
+  process.env = { ...env, PORT: 3000 };
+  expect((await stored(new Error('down'))).text).toBe('down');
 });

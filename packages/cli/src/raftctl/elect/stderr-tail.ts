@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 
-import { withoutSecrets } from '@raftd/client/internal';
+import { SEARCHED_CHARS, withoutSecrets } from '@raftd/client/internal';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
@@ -16,9 +16,6 @@ import { stderrDrained, writeStderr } from './error-output.js';
  * bytes that the job history stores for an error.
  */
 const TAIL_BYTES = 700;
-
-/** How much is searched for secrets, so that the kept text does not begin inside one. */
-const SEARCHED_BYTES = 16 * 1024;
 
 /** Passes a command's stderr on to that of raftctl, and keeps the last `TAIL_BYTES` of it. */
 export class StderrTail {
@@ -34,7 +31,8 @@ export class StderrTail {
     this.fd = writeFd;
     this.#reader = new Socket({ fd: readFd, readable: true, writable: false });
     this.#reader.on('data', (chunk: Buffer) => {
-      this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-SEARCHED_BYTES);
+      // Keep more than is stored, so that the stored text does not begin inside a secret.
+      this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-SEARCHED_CHARS);
       if (writeStderr(chunk) || this.#isTaking) return;
       this.#reader.pause();
       void stderrDrained().then(() => this.#reader.resume());

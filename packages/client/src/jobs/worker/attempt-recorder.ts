@@ -11,6 +11,7 @@ import {
 } from '@raftd/jobs';
 import { type EndingFacts, howWorkEnds, isInvoluntary, isRequested } from '../../base/endings.js';
 import { ownFrameOf } from '../../base/error-text.js';
+import { withoutSecrets } from '../../base/secrets.js';
 import { hasCode } from '../../base/errors.js';
 import { whenAborted } from '../../time/waiting.js';
 import { isInside } from '../../base/scopes.js';
@@ -104,7 +105,8 @@ export class AttemptRecorder {
     const mayBeDeposed = hasCode(end.error, 'FENCED');
     if (isReported && !mayBeDeposed) plan.onError(end.error, end.tick);
     const stop = outage.explains(end.error) ? 'outage' : leadership.loss?.reason;
-    const frame = end.type === 'failed' ? ownFrameOf(end.error) : undefined;
+    const ownFrame = end.type === 'failed' ? ownFrameOf(end.error) : undefined;
+    const frame = ownFrame && withoutSecrets(ownFrame);
     const run = { type: 'run', ...running, result: RESULTS[end.type], endedAtMs, frame } as const;
     let verdict: Verdict;
     try {
