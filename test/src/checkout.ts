@@ -11,7 +11,7 @@ interface Entry {
   readonly default: string;
 }
 
-const PUBLIC = /^@raftd\/(client|fencing|node|testing)(?!.*\/internal)/;
+const PUBLIC = /^@raftd\/(client|fencing|node|testing)(?!.*\/(internal|job-records))/;
 
 /** A built copy of the repository: the working tree, or an earlier commit. */
 export class Checkout {

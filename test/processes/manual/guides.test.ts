@@ -97,7 +97,7 @@ describe('the client package', () => {
     const sources = files
       .filter((file) => /\.c?js$/.test(file))
       .flatMap((file) => read(modules, file).match(/(?<=^\/\/ packages\/)\w+/gm) ?? []);
-    const own = ['client', 'fencing', 'protocol', 'queues', 'transport'];
+    const own = ['client', 'fencing', 'jobs', 'protocol', 'queues', 'transport'];
     expect(new Set(sources)).toEqual(new Set(own));
   });
 

@@ -182,7 +182,7 @@ describe('installed from npm pack', () => {
     // A chunk has a comment with the path of each module in it.
     const code = files.map((url) => readFileSync(new URL(url), 'utf8')).join('\n');
     const packages = new Set(code.match(/(?<=^\/\/ packages\/)\w+/gm));
-    expect(packages).toEqual(new Set(['client', 'protocol', 'queues', 'transport']));
+    expect(packages).toEqual(new Set(['client', 'jobs', 'protocol', 'queues', 'transport']));
     expect(loaded).not.toMatch(/node_modules\/(classic-level|pino)\//);
   });
 

@@ -112,6 +112,7 @@ async function useOneNode(version: Checkout, names: string[]) {
   await scheduled;
   await ask('job next @daily', 'job retry billing 2020-02-29 --force --yes', 'job skip billing');
   await ask(`job cancel billing --request ${(await job.trigger()).id}`);
+  await ask('job advance now');
   await ask(...['trigger', 'pause', 'resume', 'remove'].map((verb) => `job ${verb} billing`));
 
   const operations = [{ type: 'put', key: 'k', value: 'w' }];

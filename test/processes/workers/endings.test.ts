@@ -117,7 +117,9 @@ const programOf = (kind, { body, option = '', setUp = '', isVoid = false }) => `
     ${body};
   };
   const call = ${CALLS[kind]};
-  const nameOf = (error) => error === own ? 'the error' :
+  // A lock rejects with a copy of a RaftdError, which has details.body.
+  const isCopy = (error) => error.details?.body === 'threw' && error.stack === own.stack;
+  const nameOf = (error) => error === own || isCopy(error) ? 'the error' :
     error === stop.signal.reason ? "the signal's reason" : '\`' + error.code + '\`';
   if (!${isVoid})
     call.then(() => report('Resolves'), (error) => report('Rejects with ' + nameOf(error)));

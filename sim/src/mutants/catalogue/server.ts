@@ -253,7 +253,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: 'this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);',
     replacement: '',
     caughtBy: ['L9'],
-    quickSeed: 27,
+    quickSeed: 16,
     faults: ['crash', 'partition'],
   }),
   mutant('P137', 'b', 'reports undecided commands as rejected when it shuts down', {
