@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 
 /** The module and the constructor's arguments of each exported error class. */
 const CLASSES = {
-  RaftdError: ['client/dist/base/errors.js', 'TIMEOUT', 'late'],
+  RaftdError: ['protocol/dist/errors/raftd-error.js', 'TIMEOUT', 'late'],
   LeadershipLostError: ['client/dist/base/errors.js', 'e', 1n, 'expired'],
   LeaseLostError: ['client/dist/base/errors.js', 'l', 'expired'],
   FenceError: ['fencing/dist/fence-error.js', 'FENCED', 'stale'],
