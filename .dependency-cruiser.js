@@ -16,7 +16,7 @@ const LAYERS = {
   client: { values: ['queues', 'protocol', 'jobs', 'transport'] },
   fencing: {},
   gateway: { values: ['coordinator', 'protocol', 'transport', 'client'] },
-  dashboard: { libraries: ['preact'] },
+  dashboard: { types: ['jobs'], libraries: ['preact'] },
   monitor: {
     types: ['server'],
     values: ['queues', 'raft', 'coordinator', 'protocol', 'jobs', 'transport', 'dashboard'],

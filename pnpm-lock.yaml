@@ -299,6 +299,9 @@ importers:
 
   packages/dashboard:
     dependencies:
+      '@raftd/jobs':
+        specifier: workspace:*
+        version: link:../jobs
       preact:
         specifier: ^11.3.0
         version: 11.3.0

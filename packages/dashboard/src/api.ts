@@ -1,6 +1,8 @@
 // In these types, fencing tokens are decimal strings, and fields named `atMs` or `sinceMs` are Unix
 // times in milliseconds.
 
+import type { JobHistoryEntry, JobRun, JobStatus, JobTick } from '@raftd/jobs';
+
 export interface Page<Row> {
   readonly rows: readonly Row[];
   /** The `from` parameter of the next page, if there is one. */
@@ -103,81 +105,6 @@ export type ActivityEvent =
       readonly gapMs: number | undefined;
     };
 
-type RunResult = 'succeeded' | 'failed' | 'interrupted' | 'timed-out' | 'skipped';
-
-/** The part of the client's `JobRun` that the page shows. */
-export interface JobRun {
-  readonly type: 'run';
-  readonly id: number;
-  readonly scheduledAtMs: number;
-  readonly attempt: number;
-  readonly worker: string;
-  readonly token: string;
-  readonly cause: string;
-  readonly result: RunResult | 'running';
-  readonly startedAtMs: number;
-  readonly endedAtMs?: number | undefined;
-  readonly skippedFromMs?: number | undefined;
-  readonly error?: string | undefined;
-  readonly frame?: string | undefined;
-  readonly exitCode?: number | undefined;
-  readonly user?: string | undefined;
-  readonly reason?: string | undefined;
-}
-
-export type JobEntry =
-  | JobRun
-  | {
-      readonly type: 'schedule-changed' | 'skip-void' | 'unrecorded-runs';
-      readonly id: number;
-      readonly atMs: number;
-      readonly text: string;
-    };
-
-/** The part of the client's `JobStatus` that the page shows. */
-export interface JobStatus {
-  readonly name: string;
-  readonly state:
-    | 'paused'
-    | 'no-worker'
-    | 'failing'
-    | 'stuck'
-    | 'overdue'
-    | 'running'
-    | 'finished'
-    | 'idle';
-  readonly problem: string | undefined;
-  readonly warning: string | undefined;
-  readonly cron: string | undefined;
-  readonly timezone: string | undefined;
-  readonly description: string | undefined;
-  /** The leading worker. Null if none, undefined if the user may not see it. */
-  readonly worker: string | null | undefined;
-  readonly nextRunAtMs: number | undefined;
-  readonly lastRun: JobRun | undefined;
-  readonly lastResult: RunResult | undefined;
-  readonly lastSuccessAtMs: number | undefined;
-  readonly completed: number;
-  readonly failed: number;
-  /** The number of failed ticks that nobody has retried with success or skipped. */
-  readonly unrepaired: number;
-  /** The latest dates that the schedule left without a tick. */
-  readonly missingDates: readonly string[];
-}
-
-/** One time at which a job was due or was triggered, with its outcome. */
-export interface JobTick {
-  readonly scheduledAtMs: number;
-  readonly date: string;
-  /**
-   * ISO 8601 with the offset of the job's zone, or only the date if the schedule left that date
-   * without a tick.
-   */
-  readonly localTime: string;
-  readonly outcome: 'succeeded' | 'failed' | 'skipped' | 'running' | 'owed' | 'unknown' | 'missing';
-  readonly triggered: boolean;
-}
-
 export interface JobRow extends JobStatus {
   /** Newest first. */
   readonly recent: readonly Pick<JobRun, 'id' | 'scheduledAtMs' | 'result'>[];
@@ -190,7 +117,7 @@ export interface JobPage extends Page<JobRow> {
 
 export interface JobDetail extends JobStatus {
   /** Newest first. */
-  readonly history: readonly JobEntry[];
+  readonly history: readonly JobHistoryEntry[];
   /** Newest first. */
   readonly ticks: readonly JobTick[];
   /** The oldest failed ticks, which may precede `ticks`. */

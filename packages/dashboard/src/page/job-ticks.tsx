@@ -1,5 +1,6 @@
+import type { JobTick } from '@raftd/jobs';
 import type { VNode } from 'preact';
-import type { JobDetail, JobTick } from '../api.js';
+import type { JobDetail } from '../api.js';
 import { count, zoneClock } from './format.js';
 import { Card, type Tone } from './parts.js';
 

@@ -1,5 +1,6 @@
+import type { JobHistoryEntry, JobRun, JobStatus } from '@raftd/jobs';
 import type { VNode } from 'preact';
-import type { JobDetail, JobEntry, JobPage, JobRow, JobRun, JobStatus } from '../api.js';
+import type { JobDetail, JobPage, JobRow } from '../api.js';
 import { count, duration, link, zoneClock } from './format.js';
 import { TickCalendar } from './job-ticks.js';
 import { type Columns, SearchableTable } from './list.js';
@@ -185,7 +186,7 @@ function Summary({ job }: { job: JobDetail }): VNode {
   );
 }
 
-function Entry({ entry, zone }: { entry: JobEntry; zone: string | undefined }): VNode {
+function Entry({ entry, zone }: { entry: JobHistoryEntry; zone: string | undefined }): VNode {
   const time = zoneClock(zone).full;
   if (entry.type !== 'run') {
     return (
