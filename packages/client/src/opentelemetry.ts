@@ -9,7 +9,6 @@ import {
   SpanStatusCode,
   trace,
 } from '@opentelemetry/api';
-import { warnProcess } from './base/own-process.js';
 import { AROUND, type Around, type TracedOperation } from './telemetry/tracing.js';
 
 type Message = TracedOperation & { [AROUND]?: Around; readonly error?: unknown };
@@ -27,8 +26,8 @@ const RECORDED = Symbol.for('raftd.recorded');
 export function registerTracing(): () => void;
 export function registerTracing(extra?: unknown): () => void {
   if (extra !== undefined) {
-    const hint = 'it uses the global tracer provider, so call provider.register()';
-    warnProcess('RAFTD_IGNORED_OPTION', `the argument of registerTracing() is ignored (${hint})`);
+    const advice = 'it uses the global tracer provider, so call provider.register()';
+    throw new TypeError(`registerTracing: takes no argument; ${advice}`);
   }
   const listeners = Object.entries<(message: Message) => void>({
     'tracing:raftd:election:start': (message) => {

@@ -45,6 +45,8 @@ export function registerMetrics(
   sources: MetricSources,
 ): () => void {
   checkSources(sources);
+  if (arguments[2] !== undefined)
+    throw new TypeError('registerMetrics: put all options into the second argument');
   const { client, guards, prefix = 'raftd_' } = sources;
   const definitions = [
     ...(client === undefined ? [] : clientMetrics(() => client.metrics())),
@@ -71,7 +73,7 @@ export function registerMetrics(
  * application's metrics.
  */
 function checkSources({ client, guards, prefix: _prefix, ...others }: MetricSources = {}): void {
-  if ((client ?? guards) === undefined || Object.keys(others).length > 0) {
+  if ((client ?? guards) === undefined || Object.values(others).some((it) => it !== undefined)) {
     throw new TypeError('registerMetrics: the second argument must be { client, guards, prefix }');
   }
   if (client !== undefined && typeof client.metrics !== 'function') {

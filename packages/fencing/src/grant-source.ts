@@ -1,3 +1,4 @@
+import { checkArgumentCount } from './arguments.js';
 import { warnOfCountChange } from './count-change.js';
 import { FenceError } from './fence-error.js';
 import { parseGrant, type PresentedGrant } from './grant.js';
@@ -95,6 +96,7 @@ const ONE_PER_MESSAGE =
  * Throws FENCED for a `Leadership` that is lost, because the receiver cannot know that.
  */
 export function fenceHeaders(source: GrantSource): GrantHeaders {
+  checkArgumentCount('fenceHeaders', arguments, 1);
   const part = onlyPart(source, ONE_PER_MESSAGE);
   const presented = readGrant(part);
   const grant = presented && parseGrant(presented);

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { setImmediate } from 'node:timers';
+import { checkArgumentCount } from './arguments.js';
 import type { BaseFence } from './base-fence.js';
 import { isRefusal } from './fence-error.js';
 
@@ -68,6 +69,7 @@ export function fenceHandler(
   handler: (request: IncomingMessage, response: ServerResponse) => unknown,
   onError: (error: unknown) => void = console.error,
 ): (request: IncomingMessage, response: ServerResponse) => void {
+  checkArgumentCount('fenceHandler', arguments, 3);
   return (request, response) => {
     precheckPaused(fence, request)
       .then(() => handler(request, response))
@@ -85,6 +87,7 @@ export function fenceHandler(
  * early check, so the handler must still write with `fence.write(request.headers, …)`.
  */
 export function expressFence(fence: Guard): ExpressFence {
+  checkArgumentCount('expressFence', arguments, 1);
   return {
     precheck: (request, _response, next) => {
       precheckPaused(fence, request).then(() => next(), next);
@@ -101,6 +104,7 @@ export function expressFence(fence: Guard): ExpressFence {
  * check.
  */
 export function fastifyFence(fence: Guard): FastifyFence {
+  checkArgumentCount('fastifyFence', arguments, 1);
   return {
     preHandler: (request) => precheckPaused(fence, request),
     errorHandler: (error, _request, reply) => {

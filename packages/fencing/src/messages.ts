@@ -1,3 +1,4 @@
+import { checkArgumentCount } from './arguments.js';
 import { FenceError, isRefusal } from './fence-error.js';
 import { fenceHeaders, type GrantHeaders, type GrantSource, readGrant } from './grant-source.js';
 
@@ -13,6 +14,7 @@ export function stamp<Fields extends object>(
   source: GrantSource,
   fields: Fields,
 ): Fields & GrantHeaders {
+  checkArgumentCount('stamp', arguments, 2);
   if (typeof fields !== 'object' || fields === null || Symbol.iterator in fields) {
     throw new TypeError('the fields of a message must be a plain object');
   }
@@ -47,6 +49,7 @@ export async function consume<Work>(
   message: object,
   work: NoInfer<Work>,
 ): Promise<Consumed> {
+  checkArgumentCount('consume', arguments, 3);
   const source = stampOf(message);
   try {
     return { accepted: true, stale: false, result: await fence.write(source, work) };

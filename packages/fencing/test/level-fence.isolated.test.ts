@@ -171,16 +171,7 @@ test('after an I/O error every fence of the database refuses writes until it is 
   expect(await db.get('charge')).toBe('of B');
 });
 
-test('an unknown option gives a warning, and the guard still works', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
+test('a misspelled lock is refused', async () => {
   const db = await openLevel(await makeDirectory());
-  createFence(db, { lock: A.lock, mode: 'enforce', onRefused: () => undefined });
-  expect(warn).not.toHaveBeenCalled();
-  const fence = createFence(db, { lokc: 'other' } as object);
-  expect(warn.mock.calls).toMatchObject([
-    [expect.stringMatching(/option lokc.*lock/), { code: 'RAFTD_IGNORED_OPTION' }],
-  ]);
-  await fence.raise(A);
-  expect(await fence.maximum(A.lock)).toMatchObject({ token: A.token });
+  expect(() => createFence(db, { lokc: 'other' } as object)).toThrow(/option lokc.*lock/);
 });

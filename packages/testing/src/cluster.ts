@@ -1,6 +1,6 @@
 import type { TimerOptions } from 'node:timers';
 import { type Client, type ConnectOptions, connectWith, type TimeInput } from '@raftd/client';
-import { coreOf, onNodeClocksJumped } from '@raftd/client/internal';
+import { checkArgumentCount, coreOf, onNodeClocksJumped } from '@raftd/client/internal';
 import { toTimeMs } from '@raftd/jobs';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
@@ -34,6 +34,7 @@ export type Party = Client | string;
 const TWO_MINUTES_MS = 120_000;
 const NODES_MAX = 9;
 const PORT = 7400;
+const ONE_PARTY = 'the call takes one node or client, and nothing else';
 const ROUND_TRIP_MAX_MS = 5;
 /** The default start time. Fencing tokens derive from it, so they are the same in every run. */
 const START_TIME = Date.UTC(2026, 0, 1);
@@ -114,6 +115,7 @@ export class TestCluster {
 
   /** Connects a client in its own virtual process. Closing the client is optional. */
   async connect(options: ConnectOptions = {}): Promise<Client> {
+    checkArgumentCount(arguments, 1, 'a test cluster needs no endpoints; pass only the options');
     this.#connects += 1;
     const worker = new WorkerProcess(`client-${this.#connects}`, {
       time: this.#time,
@@ -124,7 +126,10 @@ export class TestCluster {
     });
     const addresses = this.#members.map(({ address }) => address);
     // Virtual processes have no worker threads, so leases are always renewed on the main thread.
-    const withoutThread = { ...options, keepAlive: 'main' } as const;
+    const withoutThread: ConnectOptions =
+      options.keepAlive === 'worker'
+        ? { ...options, keepAlive: 'main', blockedMaxMs: undefined }
+        : options;
     const client = await connectWith(worker.ports(options.logger), addresses, withoutThread);
     this.#workers.set(client, worker);
     return client;
@@ -145,6 +150,7 @@ export class TestCluster {
    * timer or message delivery.
    */
   until(condition: () => boolean): Promise<void> {
+    checkArgumentCount(arguments, 1, "the cluster's limitMs limits the wait");
     return this.#time.until(condition);
   }
 
@@ -185,6 +191,7 @@ export class TestCluster {
    * messages are queued.
    */
   freeze(party: Party): void {
+    checkArgumentCount(arguments, 1, ONE_PARTY);
     this.#processOf(party)?.freeze();
   }
 
@@ -193,17 +200,20 @@ export class TestCluster {
    * messages.
    */
   thaw(party: Party): void {
+    checkArgumentCount(arguments, 1, ONE_PARTY);
     this.#processOf(party)?.thaw();
   }
 
   /** Simulates SIGKILL. A node keeps its disk. A client's pending calls never settle. */
   stop(party: Party): void {
+    checkArgumentCount(arguments, 1, ONE_PARTY);
     if (typeof party === 'string') this.#nodeOf(party).stop();
     else this.#workerOf(party).process.kill();
   }
 
   /** Restarts a stopped node with its existing data. */
   start(node: string): void {
+    checkArgumentCount(arguments, 1, ONE_PARTY);
     this.#nodeOf(node).start();
   }
 
@@ -217,6 +227,7 @@ export class TestCluster {
 
   /** Ends the partition, so that all nodes and clients can communicate again. */
   heal(): void {
+    checkArgumentCount(arguments, 0, 'heal() ends the whole partition');
     this.#network.heal();
   }
 
@@ -224,6 +235,7 @@ export class TestCluster {
    * Lets the client's next command be applied, but breaks the connection before the reply arrives.
    */
   loseNextReply(client: Client): void {
+    checkArgumentCount(arguments, 1, ONE_PARTY);
     this.#workerOf(client).loseNextReply();
   }
 

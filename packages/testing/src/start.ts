@@ -14,6 +14,9 @@ export interface StartOptions extends TestClusterOptions {
  * rejects if the test hangs.
  */
 export async function startTestCluster(options: StartOptions = {}): Promise<TestCluster> {
+  checkOptions(options, 'onFailure');
+  if (arguments[1] !== undefined)
+    throw new TypeError('startTestCluster takes only options; to run a test, use withTestCluster');
   const cluster = new TestCluster(options, options.onFailure ?? throwUncaught);
   await cluster.leader();
   return cluster;
@@ -27,12 +30,25 @@ export async function withTestCluster<Result>(
   options: TestClusterOptions,
   test: (cluster: TestCluster) => Promise<Result>,
 ): Promise<Result> {
+  checkOptions(options);
+  if (typeof test !== 'function' || arguments[2] !== undefined)
+    throw new TypeError('the arguments of withTestCluster are (options, test)');
   await using cluster = await startTestCluster({ ...options, onFailure: () => undefined });
   const result = test(cluster);
   // Fail a test that hangs: `until(() => false)` never resolves, but it rejects at the time limit
   // or if the cluster fails.
   await Promise.race([result, cluster.until(() => false)]);
   return await result;
+}
+
+function checkOptions(options: TestClusterOptions, ...extra: readonly string[]): void {
+  const known = ['nodes', 'seed', 'limitMs', 'startTime', ...extra];
+  if (typeof options !== 'object' || options === null)
+    throw new TypeError('the first argument must be the options, such as {} or { nodes: 3 }');
+  for (const [name, value] of Object.entries(options)) {
+    if (value !== undefined && !known.includes(name))
+      throw new TypeError(`unknown option ${name}; use ${known.join(', ')}`);
+  }
 }
 
 function throwUncaught(error: Error): void {

@@ -24,13 +24,6 @@ scenario('a number in place of the options is shown with its name', (client) => 
   expect(() => client.barrier('b', 3)).toThrow('such as { parties: 3 }');
 });
 
-scenario('a semaphore with a limit suggests permits', (client) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  client.semaphore('s', { limit: 2 });
-  expect(warn.mock.calls[0]?.[0]).toContain('did you mean permits?');
-  warn.mockRestore();
-});
-
 scenario('a fault for a client that was not awaited says to await it', async (_, cluster) => {
   const connecting = cluster.connect();
   expect(() => cluster.freeze(connecting)).toThrow('await cluster.connect()');

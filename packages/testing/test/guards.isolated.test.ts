@@ -1,10 +1,7 @@
 import { getEventListeners } from 'node:events';
 import type { Client, GuardInput, Leadership } from '@raftd/client';
-import { captureWarnings } from '@raftd/test/expected-warnings';
 import { expect, test, vi } from 'vitest';
 import { withTestCluster } from '../src/index.js';
-
-captureWarnings('RAFTD_IGNORED_OPTION');
 
 const put = { type: 'put', key: 'k', value: 'new' } as const;
 type Call = (client: Client, extra: object, own: Leadership) => Promise<unknown>;
@@ -71,13 +68,12 @@ test('a checkpoint follows its signal and leaves nothing attached to it', () =>
     await expect(progress.checkpoint(3, { signal })).rejects.toThrow('stop');
   }));
 
-test('a spread record and an API token are not mistaken for conditions', () =>
+test('the fields of a spread record are not mistaken for conditions', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     await client.put('k', 'v');
     await client.txn({ then: [{ type: 'put', ...(await client.get('k')), key: 'copy' }] });
     expect((await client.get('copy'))?.valueText).toBe('v');
-    expect((await client.election('e').campaign({ token: 'secret' })).held).toBe(true);
   }));
 
 test('run() campaigns again if an outage fails a pending write and ends the lease', () =>

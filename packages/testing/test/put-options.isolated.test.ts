@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
 test('a key with ttlMs outlives its client and then expires, unless it is overwritten', () =>
@@ -47,23 +47,6 @@ test.each([0, 10, 1.5, '500', null])('a put with ttlMs %j writes nothing', (ttlM
     expect(await client.get('k')).toBeUndefined();
   }),
 );
-
-test('an unknown option warns once, and the call proceeds', () =>
-  withTestCluster({ nodes: 1 }, async (cluster) => {
-    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-    const [silent, logging] = [await cluster.connect(), await cluster.connect({ logger })];
-    const options = { traceId: 'x', token: undefined, timeoutMs: 5_000 };
-    await silent.put('k', 'v', options);
-    expect(warn).toHaveBeenCalledOnce();
-    for (const client of [silent, logging, logging]) await client.put('k', 'v', options);
-    expect((await silent.get('k'))?.version).toBe(4);
-    const message = expect.stringContaining('"traceId" is ignored');
-    expect(warn.mock.calls).toMatchObject([[message, { code: 'RAFTD_IGNORED_OPTION' }]]);
-    expect(logger.warn.mock.calls).toEqual([
-      [{ event: 'option_ignored', option: 'traceId' }, message],
-    ]);
-  }));
 
 test('a record is printed and serialized with its key and text', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {

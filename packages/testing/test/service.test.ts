@@ -4,7 +4,7 @@ import { captureWarnings } from '@raftd/test/expected-warnings';
 import { describe, expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
-captureWarnings('RAFTD_CONNECT_DELAYED', 'RAFTD_IGNORED_OPTION');
+captureWarnings('RAFTD_CONNECT_DELAYED');
 
 type Work = (signal: AbortSignal) => Promise<void>;
 
@@ -124,7 +124,8 @@ describe('shutdown()', () => {
     withTestCluster({ nodes: 1 }, async (cluster) => {
       const [client, other] = [await cluster.connect(), await cluster.connect()];
       await other.lock('taken').acquire();
-      const run = (name: string, body) => client[kind](name, { permits: 1 }).run(body);
+      const options = kind === 'lock' ? undefined : { permits: 1 };
+      const run = (name: string, body) => client[kind](name, options).run(body);
       const outcomes = [
         run('a', ({ signal }) => once(signal, 'abort')),
         run('b', ({ signal }) => once(signal, 'abort').then(() => signal.throwIfAborted())),
@@ -257,16 +258,6 @@ describe('election.run({ onError })', () => {
       expect(Math.max(...waits)).toBeLessThan(10_000);
     }));
 });
-
-test('election.run({ timeoutMs }) keeps its place in the queue', () =>
-  withTestCluster({ nodes: 1 }, async (cluster) => {
-    const election = (await cluster.connect()).election('e');
-    await election.campaign();
-    const positions = [];
-    void election.run({ timeoutMs: 1_000, onQueued: (at) => positions.push(at) }, Date);
-    await cluster.advance(5_000);
-    expect(positions).toEqual([1]);
-  }));
 
 test('run() takes undefined options, and shutdown() the arguments of a signal listener', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {

@@ -142,7 +142,7 @@ describe.each(ROWS)('%s', (row, ...cells) => {
     const [event, expected, name] = [EVENTS[row], cells[KINDS.indexOf(kind)], newName()];
     if (expected === 'No such option') {
       const [text] = await once(startWorker(programOf(kind, event)).child.stderr, 'data');
-      return expect(`${text}`).toContain('RAFTD_IGNORED_OPTION');
+      return expect(`${text}`).toContain('is not supported here');
     }
     // On a busy host, the default limits could pass before a release is confirmed.
     const options = { name, releaseTimeoutMs: 60_000, callTimeoutMs: 60_000 };

@@ -2,10 +2,11 @@ import type { JobStatus } from '@raftd/jobs';
 import type { ElectionRecord, FencingToken, LeaseRecord } from '@raftd/protocol';
 import {
   checkArgumentCount,
-  checkFields,
-  checkNoOptions,
-  checkOptions,
-} from '../arguments/options.js';
+  checkOnlyName,
+  errorOfOptions,
+  rejectExtra,
+} from '../arguments/count.js';
+import { checkFields, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import {
   checkLeaseId,
@@ -69,6 +70,7 @@ import {
 import { observeKey, observeRange } from '../watches/observe-keys.js';
 import type { Subscription } from '../watches/subscription.js';
 import {
+  toOneScope,
   watch,
   type WatchEvent,
   type WatchOptions,
@@ -127,21 +129,19 @@ export class Client {
 
   /** Writes a key. The write is applied at most once, even if the client retries it. */
   put(key: Bytes, value: Bytes, options: kv.PutOptions = {}): Promise<kv.PutResult> {
-    checkArgumentCount(this.#core, 'put(key, value, options)', arguments, 3);
-    return kv.put(this.#core, key, value, options);
+    return rejectExtra(arguments, 3) ?? kv.put(this.#core, key, value, options);
   }
 
   /** Reads a key. Resolves with undefined if it does not exist. */
   async get(key: Bytes, options: kv.GetOptions = {}): Promise<KeyValue | undefined> {
-    checkArgumentCount(this.#core, 'get(key, options)', arguments, 2);
-    checkOptions(this.#core, shapes.GET, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.GET, options);
     return kv.get(this.#core.requests, key, options);
   }
 
   /** Deletes a key. A missing key is not an error. */
   delete(key: Bytes, options: kv.WriteOptions = {}): Promise<kv.DeleteResult> {
-    checkArgumentCount(this.#core, 'delete(key, options)', arguments, 2);
-    return kv.deleteKey(this.#core, key, options);
+    return rejectExtra(arguments, 2) ?? kv.deleteKey(this.#core, key, options);
   }
 
   /**
@@ -149,28 +149,28 @@ export class Client {
    * `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
    */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
-    checkArgumentCount(this.#core, 'deleteRange(keys, options)', arguments, 2);
-    return kv.deleteRange(this.#core, keys, options);
+    return rejectExtra(arguments, 2) ?? kv.deleteRange(this.#core, keys, options);
   }
 
   /** Reads a range in pages, in byte order. All pages are from the same revision. */
   range(keys: KeyRange, options: RangeOptions = {}): AsyncIterable<RangePage> {
-    checkOptions(this.#core, shapes.RANGE, options);
-    checkFields(this.#core, shapes.BOUNDS, keys);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.RANGE, options);
+    checkFields(shapes.BOUNDS, keys);
     return range(this.#core.requests, keys, options);
   }
 
   /** Reads a whole range at one revision into memory. */
   async rangeAll(keys: KeyRange, options: RangeOptions = {}): Promise<RangePage> {
-    checkOptions(this.#core, shapes.RANGE, options);
-    checkFields(this.#core, shapes.BOUNDS, keys);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.RANGE, options);
+    checkFields(shapes.BOUNDS, keys);
     return rangeAll(this.#core.requests, keys, options);
   }
 
   /** Atomically runs `then` if all comparisons hold, and `else` otherwise. */
   txn(asked: Txn, options: kv.WriteOptions = {}): Promise<TxnResult> {
-    checkArgumentCount(this.#core, 'txn(txn, options)', arguments, 2);
-    return txn(this.#core, asked, options);
+    return rejectExtra(arguments, 2) ?? txn(this.#core, asked, options);
   }
 
   /** Yields changes to keys in order and without gaps, also across reconnects. */
@@ -180,10 +180,8 @@ export class Client {
     scope: WatchScope,
     options: WatchOptions = {},
   ): Subscription<WatchEvent | WatchProgress> | Subscription<WatchEvent> {
-    checkArgumentCount(this.#core, 'watch(scope, options)', arguments, 2);
-    checkOptions(this.#core, shapes.WATCH, options);
-    checkFields(this.#core, shapes.SCOPE, scope);
-    checkFields(this.#core, shapes.BOUNDS, (scope as { range?: unknown } | undefined)?.range);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.WATCH, options);
     return watch(this.#core, scope, options);
   }
 
@@ -201,16 +199,16 @@ export class Client {
     scope: Bytes | { readonly key: Bytes } | KeyRange,
     options: ObserveOptions = {},
   ): Subscription<KeyValue | undefined> | Subscription<readonly KeyValue[]> {
-    checkArgumentCount(this.#core, 'observe(scope, options)', arguments, 2);
+    checkArgumentCount(arguments, 2);
     const core = this.#core;
-    checkOptions(core, shapes.SIGNAL, options);
+    checkOptions(shapes.SIGNAL, options);
     if (typeof scope === 'string' || scope instanceof Uint8Array)
       return observeKey(core, scope, options);
     checkObject('scope', scope, 'a key, { prefix } or { start, end }');
-    checkFields(core, shapes.SCOPE, scope);
-    return 'key' in scope
-      ? observeKey(core, scope.key, options)
-      : observeRange(core, scope, options);
+    const chosen = toOneScope(scope);
+    return 'key' in chosen
+      ? observeKey(core, chosen.key, options)
+      : observeRange(core, chosen.range, options);
   }
 
   /**
@@ -219,17 +217,16 @@ export class Client {
    * `signal` aborts.
    */
   async schedule(name: string, options: ScheduleOptions, job: Job): Promise<void> {
-    checkArgumentCount(this.#core, 'schedule(name, options, job)', arguments, 3);
-    checkOptions(this.#core, shapes.SCHEDULE, options);
+    checkArgumentCount(arguments, 3);
+    checkOptions(shapes.SCHEDULE, options);
     checkName('election', name);
     const leave = enterLoop(this.#core, { method: 'schedule', name, signal: options.signal });
     await schedule(this.#recipeHost(), name, options, job).finally(leave);
   }
 
   /** Returns a handle to inspect and control the job that `schedule(name)` runs. */
-  job(name: string): JobHandle;
-  job(name: string, extra?: unknown): JobHandle {
-    checkNoOptions(this.#core, 'job', extra);
+  job(name: string): JobHandle {
+    checkOnlyName('job', arguments);
     return new JobHandle(this.#recipeHost(), name);
   }
 
@@ -237,7 +234,8 @@ export class Client {
   async listJobs(
     options: CallOptions & { readonly prefix?: string | undefined } = {},
   ): Promise<{ readonly jobs: readonly JobStatus[] }> {
-    checkOptions(this.#core, shapes.JOB_LIST, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.JOB_LIST, options);
     const { prefix, signal, timeoutMs } = options;
     return {
       jobs: await listJobs(this.#recipeHost(), toNamePrefix(prefix), { signal, timeoutMs }),
@@ -253,8 +251,8 @@ export class Client {
     options: ShardOptions,
     body: (shard: number, leadership: Leadership) => unknown,
   ): Promise<void> {
-    checkArgumentCount(this.#core, 'shards(name, options, body)', arguments, 3);
-    checkOptions(this.#core, shapes.SHARDS, options);
+    checkArgumentCount(arguments, 3);
+    checkOptions(shapes.SHARDS, options);
     const shutdown = this.#core.shutdown.signal;
     shutdown.throwIfAborted();
     const call = {
@@ -277,51 +275,47 @@ export class Client {
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
-    checkArgumentCount(this.#core, 'lease(options)', arguments, 1);
-    checkOptions(this.#core, shapes.LEASE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.LEASE, options);
     this.#core.assertOpen();
     return lease(this.#core, options);
   }
 
   /** Returns a handle for an election, in which one candidate leads at a time. */
-  election(name: string): Election;
-  election(name: string, extra?: unknown): Election {
-    checkNoOptions(this.#core, 'election', extra);
+  election(name: string): Election {
+    checkOnlyName('election', arguments);
     return new Election(this.#core, name);
   }
 
   /** Returns a handle for a lock. Use `election()` for a long-running leader. */
-  lock(name: string): Lock;
-  lock(name: string, extra?: unknown): Lock {
-    checkNoOptions(this.#core, 'lock', extra);
+  lock(name: string): Lock {
+    checkOnlyName('lock', arguments);
     return new Lock(this.#core, name);
   }
 
   /** Returns a handle for up to 100 locks, which are acquired and released in one call. */
-  locks(names: Iterable<string>): Locks;
-  locks(names: Iterable<string>, extra?: unknown): Locks {
-    checkNoOptions(this.#core, 'locks', extra);
+  locks(names: Iterable<string>): Locks {
+    checkOnlyName('locks', arguments);
     return new Locks(this.#core, names);
   }
 
   /** Returns a handle for a lock that up to `permits` holders can share. */
   semaphore(name: string, options: SemaphoreOptions = {}): Semaphore {
-    checkArgumentCount(this.#core, 'semaphore(name, options)', arguments, 2);
-    checkOptions(this.#core, shapes.SEMAPHORE, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.SEMAPHORE, options);
     return new Semaphore(this.#core, name, options);
   }
 
   /** Returns a handle for a group, whose members are removed when their leases end. */
-  group(name: string): Group;
-  group(name: string, extra?: unknown): Group {
-    checkNoOptions(this.#core, 'group', extra);
+  group(name: string): Group {
+    checkOnlyName('group', arguments);
     return new Group(this.#core, name);
   }
 
   /** Returns a handle for a double barrier, which `parties` processes enter and leave together. */
   barrier(name: string, options: { readonly parties: number }): Barrier {
-    checkArgumentCount(this.#core, 'barrier(name, options)', arguments, 2);
-    checkOptions(this.#core, shapes.BARRIER, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.BARRIER, options);
     return new Barrier(this.#core, name, options.parties);
   }
 
@@ -329,7 +323,8 @@ export class Client {
   async listElections(
     options: ListOptions & { readonly prefix?: string | undefined } = {},
   ): Promise<{ readonly elections: readonly ElectionRecord[]; readonly more: boolean }> {
-    checkOptions(this.#core, shapes.LIST_BY_PREFIX, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.LIST_BY_PREFIX, options);
     const prefix = toNamePrefix(options.prefix);
     const asked = { type: 'election-list', prefix, limit: toLimit(options.limit) } as const;
     const answer = await query(this.#core.requests, 'election-list', asked, options);
@@ -341,8 +336,8 @@ export class Client {
    * subscription falls too far behind, it lists the elections again, and so can skip changes.
    */
   observeElections(options: ObserveManyOptions = {}): Subscription<ElectionView> {
-    checkArgumentCount(this.#core, 'observeElections(options)', arguments, 1);
-    checkOptions(this.#core, shapes.OBSERVE_MANY, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.OBSERVE_MANY, options);
     return observeMany(this.#core, options);
   }
 
@@ -356,7 +351,8 @@ export class Client {
     token: bigint | string,
     options: CallOptions = {},
   ): Promise<{ readonly token: FencingToken }> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 4);
+    checkOptions(shapes.CALL, options);
     const asked = controlCommand({
       type: 'fence-advance',
       resource: checkName('resource', resource),
@@ -369,7 +365,8 @@ export class Client {
 
   /** Creates a lease that is not renewed automatically. Most programs should use `lease()`. */
   async grantLease(options: leases.GrantOptions): Promise<leases.GrantedLease> {
-    checkOptions(this.#core, shapes.GRANT, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.GRANT, options);
     return leases.grant(this.#core, options);
   }
 
@@ -378,7 +375,8 @@ export class Client {
    * own the lease and have `campaign` permission for every election that uses it.
    */
   async renewLease(id: string, options: CallOptions = {}): Promise<RenewedLease> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.CALL, options);
     return this.#core.renewalsById.renew(id, options);
   }
 
@@ -387,7 +385,8 @@ export class Client {
    * holds a lock or leadership, the lease id stays in use for up to its TTL.
    */
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.CALL, options);
     const lease = checkLeaseId('id', id);
     this.#core.keepAlive.loseBefore(lease);
     // Revoke the lease as another client would, not as its holder. The cluster then delays the next
@@ -397,7 +396,8 @@ export class Client {
 
   /** Reads a lease. Resolves with undefined if it does not exist. */
   async showLease(id: string, options: kv.ReadOptions = {}): Promise<LeaseRecord | undefined> {
-    checkOptions(this.#core, shapes.READ, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.READ, options);
     const asked = { type: 'lease-show', lease: checkLeaseId('id', id) } as const;
     return serializable((await query(this.#core.requests, 'lease-show', asked, options)).lease);
   }
@@ -406,7 +406,8 @@ export class Client {
   async listLeases(
     options: ListOptions = {},
   ): Promise<{ readonly leases: readonly LeaseRecord[]; readonly more: boolean }> {
-    checkOptions(this.#core, shapes.LIST, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.LIST, options);
     const asked = { type: 'lease-list', limit: toLimit(options.limit) } as const;
     const answer = await query(this.#core.requests, 'lease-list', asked, options);
     return { leases: serializable(answer.leases), more: answer.more };
@@ -417,26 +418,30 @@ export class Client {
    * cached; calling this method refreshes them in the background, at most every 5 s.
    */
   metrics(): ClientMetrics {
+    const error = errorOfOptions('metrics', arguments[0]);
+    if (error !== undefined) throw error;
     this.#queuePositions.renew();
     return serializable(this.#core.metrics.snapshot(this.#core.loop.lagMaxMs));
   }
 
   /** Yields the connection state and each change, for monitoring. Reconnecting is automatic. */
   states(options: StatesOptions = {}): Subscription<ConnectionState> {
-    checkArgumentCount(this.#core, 'states(options)', arguments, 1);
-    checkOptions(this.#core, shapes.SIGNAL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.SIGNAL, options);
     return connectionStates(this.#core, options);
   }
 
   /** Asks each node for its status. Unreachable nodes are listed too. */
   async status(options: CallOptions = {}): Promise<ClusterStatus> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     return clusterStatus(this.#core, options);
   }
 
   /** Transfers Raft leadership, and resolves once the new leader is elected. */
   async transferLeadership(options: TransferOptions = {}): Promise<{ readonly leader: NodeId }> {
-    checkOptions(this.#core, shapes.TRANSFER, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.TRANSFER, options);
     return transferLeadership(this.#core, options);
   }
 
@@ -445,13 +450,15 @@ export class Client {
    * is `stale`.
    */
   snapshot(options: SnapshotOptions = {}): AsyncIterable<SnapshotPart> {
-    checkOptions(this.#core, shapes.READ, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.READ, options);
     return snapshot(this.#core, options);
   }
 
   /** Compares the checksums of all nodes' states at the same log entry. */
   async checkState(options: CallOptions = {}): Promise<ClusterCheck> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     return checkState(this.#core, options);
   }
 
@@ -473,7 +480,8 @@ export class Client {
   async shutdown(options: ShutdownOptions = {}): Promise<void> {
     // As the listener of a process signal, this method receives the signal's name.
     if (typeof options === 'string' && /^SIG/.test(options)) return this.shutdown();
-    checkOptions(this.#core, shapes.TIMEOUT, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.TIMEOUT, options);
     checkWait('timeoutMs', options.timeoutMs);
     this.#shuttingDown ??= this.#shutDown(options.timeoutMs ?? SHUTDOWN_TIMEOUT_MS);
     await this.#shuttingDown;
@@ -496,6 +504,8 @@ export class Client {
    * left to expire, so release them first.
    */
   close(): Promise<void> {
+    const error = errorOfOptions('close', arguments[0]);
+    if (error !== undefined) return Promise.reject(error);
     this.#core.shutdown.isRequested = true;
     return this.#close();
   }

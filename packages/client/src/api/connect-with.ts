@@ -1,4 +1,5 @@
-import { checkOptions, warnIgnored } from '../arguments/options.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkWait } from '../arguments/values.js';
 import { Endpoints, parseEndpoints } from '../calls/endpoints.js';
@@ -68,12 +69,13 @@ export async function connectWith(
   target: ConnectTarget,
   options: ConnectOptions = {},
 ): Promise<Client> {
-  checkOptions({ ports }, shapes.CONNECT, options);
+  checkArgumentCount(arguments, 3);
+  checkOptions(shapes.CONNECT, options);
   checkWait('timeoutMs', options.timeoutMs, 1);
   options.signal?.throwIfAborted();
   const isNamed = typeof target === 'object' && target !== null && 'endpoints' in target;
   const listed = isNamed ? target.endpoints : target;
-  if (isNamed) checkTarget(ports.log, target, options);
+  if (isNamed) checkTarget(target, options);
   const addresses = parseEndpoints(listed);
   const describe = (): TracedOperation => ({ operation: 'connect', ...serverOf(addresses[0]) });
   return traced('connect', describe, () => connected(ports, addresses, options));
@@ -105,14 +107,17 @@ export async function connected(
   return client;
 }
 
-/** Warns about options in the first argument of `connect()` that have no effect there. */
-function checkTarget(log: Logger, target: object, options: ConnectOptions): void {
+/** Refuses options in the first argument of `connect()`, where they would have no effect. */
+function checkTarget(target: object, options: ConnectOptions): void {
   // The properties of a running node or cluster, as in `connect(node)`, are not meant as options.
   if (Symbol.asyncDispose in target) return;
   for (const [name, value] of Object.entries(target)) {
     if (name === 'endpoints' || value === undefined || value === Reflect.get(options, name))
       continue;
-    warnIgnored(log, name, 'options are the second argument of connect()');
+    throw invalidArgument(
+      name,
+      'is not supported here: options are the second argument of connect()',
+    );
   }
 }
 

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
-import { checkObject } from '../arguments/values.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkKind } from '../arguments/options.js';
 import { environmentProblem } from '../base/environment.js';
 import { invalidArgument } from '../base/errors.js';
 import { environmentOfProcess } from '../base/own-process.js';
@@ -21,6 +22,7 @@ export async function connect(
   target?: ConnectTarget | undefined,
   options: ConnectOptions = {},
 ): Promise<Client> {
+  checkArgumentCount(arguments, 2);
   return await connectReporting(warnOfExpiry, target, options);
 }
 
@@ -37,7 +39,7 @@ export async function connectReporting(
   if (endpoints === undefined) {
     throw invalidArgument('endpoints', 'must be passed to connect() or set in RAFTD_ENDPOINTS');
   }
-  checkObject('options', options);
+  checkKind(options);
   const label = options.label ?? hostname();
   // Accept `tls` and `auth` in the first argument too. Ignoring them would connect insecurely.
   const named: SecurityOptions & { endpoints: unknown } =

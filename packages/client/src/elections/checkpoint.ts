@@ -1,4 +1,5 @@
 import { DEFAULT_WIRE_LIMITS, type Revision } from '@raftd/protocol';
+import { checkArgumentCount } from '../arguments/count.js';
 import { checkOptions, isHandle } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkList } from '../arguments/values.js';
@@ -9,7 +10,6 @@ import { toGuards } from '../keys/guards.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { get, type WriteOptions } from '../keys/kv.js';
 import type { Txn, TxnOperation } from '../keys/txn.js';
-import { type Logger, SILENT } from '../base/ports.js';
 import { withEitherSignal } from '../time/waiting.js';
 import type { LeadershipGuard } from './leadership-guard.js';
 import { toJson } from './metadata.js';
@@ -24,7 +24,6 @@ export interface ProgressPorts {
   readonly guard: LeadershipGuard;
   /** Aborts when the leadership no longer allows writes, which cancels pending checkpoints. */
   readonly signal: AbortSignal;
-  readonly log?: Logger;
 }
 
 const NOT_WRITTEN = 0 as Revision;
@@ -63,8 +62,9 @@ export class Progress<T> {
    * write may still commit. After CHECKPOINT_MOVED or an unknown outcome, call `resume()` again.
    */
   async checkpoint(value: T, given: CheckpointOptions = {}): Promise<void> {
-    const { election, guard, signal, log = SILENT } = this.#ports;
-    checkOptions({ ports: { log } }, shapes.CHECKPOINT, given);
+    checkArgumentCount(arguments, 2);
+    const { election, guard, signal } = this.#ports;
+    checkOptions(shapes.CHECKPOINT, given);
     const { then = [], ...options } = isHandle(given) ? {} : given;
     const key = checkpointKey(election);
     checkList('then', then);

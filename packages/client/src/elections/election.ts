@@ -5,7 +5,8 @@ import {
   type ElectionRecord,
   type FencingToken,
 } from '@raftd/protocol';
-import { checkArgumentCount, checkOptions } from '../arguments/options.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import {
   checkInteger,
@@ -101,8 +102,8 @@ export class Election {
    * campaign. The caller must resign the leadership, for example with `await using`.
    */
   async campaign(options: CampaignOptions = {}): Promise<Leadership> {
-    checkArgumentCount(this.#core, 'campaign(options)', arguments, 1);
-    checkOptions(this.#core, shapes.CAMPAIGN, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CAMPAIGN, options);
     checkCampaign(this.#core, this.name, options);
     return new Leadership(this.#core, await win(this.#core, this.name, options));
   }
@@ -123,14 +124,15 @@ export class Election {
 
   /** Yields the current leader or vacancy, and then every change. */
   observe(options: ObserveOptions = {}): Subscription<ElectionView> {
-    checkArgumentCount(this.#core, 'observe(options)', arguments, 1);
-    checkOptions(this.#core, shapes.SIGNAL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.SIGNAL, options);
     return observe(this.#core, this.name, options);
   }
 
   /** Returns the holders and the queue, or undefined if the election does not exist. */
   async show(options: ReadOptions = {}): Promise<ElectionRecord | undefined> {
-    checkOptions(this.#core, shapes.READ, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.READ, options);
     const asked = { type: 'election-show', election: this.#name } as const;
     const { election } = await query(this.#core.requests, 'election-show', asked, options);
     return serializable(election);
@@ -141,7 +143,8 @@ export class Election {
    * holder confirms that it has stopped, or after the returned `waitMs`.
    */
   async evict(options: EvictOptions): Promise<Intervened> {
-    checkOptions(this.#core, shapes.EVICT, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.EVICT, options);
     const expectToken = toToken('expectToken', options.expectToken);
     const now = options.now === true;
     return this.#intervene({ type: 'election-evict', expectToken, now }, options);
@@ -149,7 +152,8 @@ export class Election {
 
   /** Ends the current leadership and moves the named candidate to the front of the queue. */
   async transfer(options: MoveOptions): Promise<Intervened> {
-    checkOptions(this.#core, shapes.MOVE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.MOVE, options);
     const to = checkName('to', options.to);
     const { expectToken: expected, now = false } = options;
     const expectToken = expected === undefined ? undefined : toToken('expectToken', expected);
@@ -161,19 +165,22 @@ export class Election {
    * yet.
    */
   async pause(options: InterventionOptions = {}): Promise<Intervened> {
-    checkOptions(this.#core, shapes.PAUSE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.PAUSE, options);
     return this.#intervene({ type: 'election-pause' }, options);
   }
 
   /** Ends a pause. The next candidate leads once the previous holder is known to have stopped. */
   async resume(options: InterventionOptions = {}): Promise<void> {
-    checkOptions(this.#core, shapes.PAUSE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.PAUSE, options);
     await this.#intervene({ type: 'election-resume' }, options);
   }
 
   /** Changes the election's settings. Omitted settings keep their values. */
   async configure(options: ElectionOptions): Promise<void> {
-    checkOptions(this.#core, shapes.CONFIGURE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CONFIGURE, options);
     const { permits, lockDelayMs, ...call } = options;
     if (permits !== undefined) checkInteger('permits', permits, 0);
     const asked = {
@@ -189,18 +196,21 @@ export class Election {
    * Makes writes under `prefix` fail with GUARD_REQUIRED unless they pass this election's fencing
    * token in their `guard` option. A key under `prefix` is still deleted when its lease ends.
    */
-  bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
+  async bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
+    checkArgumentCount(arguments, 2);
     return this.#bind(prefix, true, options);
   }
 
   /** Removes a prefix that `bind` added, so that its keys can be written without a token. */
-  unbind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
+  async unbind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
+    checkArgumentCount(arguments, 2);
     return this.#bind(prefix, false, options);
   }
 
   /** Returns past leaders and the reason for each change, or undefined for an unknown election. */
   async history(options: HistoryOptions = {}): Promise<ElectionHistory | undefined> {
-    checkOptions(this.#core, shapes.LIST, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.LIST, options);
     const limit = toLimit(options.limit);
     const asked = { type: 'election-history', election: this.#name, limit } as const;
     const { history } = await query(this.#core.requests, 'election-history', asked, options);
@@ -213,7 +223,8 @@ export class Election {
     holder: string,
     options: CallOptions = {},
   ): Promise<WithdrawResult> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 3);
+    checkOptions(shapes.CALL, options);
     const election = this.#name;
     const name = {
       lease: checkLeaseId('lease', lease),
@@ -232,7 +243,7 @@ export class Election {
 
   /** Binds a key prefix to the election, or unbinds it if `bound` is false. */
   async #bind(given: Bytes, bound: boolean, options: CallOptions): Promise<void> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkOptions(shapes.CALL, options);
     const election = this.#name;
     const asked = {
       type: 'election-bind',

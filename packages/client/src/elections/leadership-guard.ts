@@ -1,7 +1,7 @@
-import { isHandle } from '../arguments/options.js';
-import { checkObject } from '../arguments/values.js';
+import { rejectExtra } from '../arguments/count.js';
+import { checkKind, isHandle } from '../arguments/options.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { RaftdError } from '../base/errors.js';
+import { invalidArgument, RaftdError } from '../base/errors.js';
 import { toGuards } from '../keys/guards.js';
 import type { Bytes, KeyRange } from '../keys/keys.js';
 import {
@@ -36,6 +36,8 @@ export interface LeadershipGuard {
 }
 
 export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): LeadershipGuard {
+  const isOwn = (handle: object): boolean =>
+    'guard' in handle && toGuards({ guard: handle }).some((it) => it.token === grant.facts.token);
   /**
    * Runs a write with this grant's token. `sources` returns the write's other arguments, which may
    * name further tokens to check.
@@ -45,8 +47,14 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
     write: (all: PutOptions) => Promise<T>,
     sources: () => readonly object[] = () => [],
   ): Promise<T> {
-    checkObject('options', options);
+    checkKind(options);
     const { election, token } = grant.facts;
+    // The grant itself adds nothing as options. Any other handle would be dropped.
+    if (isHandle(options) && !isOwn(options))
+      throw invalidArgument(
+        'options',
+        'must not be a handle; pass { lease }, { guard } or { signal }',
+      );
     try {
       grant.assertWritable();
     } catch (error) {
@@ -72,19 +80,19 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
     }
   }
   return {
-    put: (key, value, options = {}) => guarded(options, (all) => put(core, key, value, all)),
-    delete: (key, options = {}) => guarded(options, (all) => deleteKey(core, key, all)),
-    deleteRange: (range, options = {}) =>
-      guarded(
-        options,
-        (all) => deleteRange(core, range, all),
-        () => [range],
-      ),
-    txn: (asked, options = {}) =>
-      guarded(
-        options,
-        (all) => txn(core, asked, all),
-        () => guardSourcesOf(asked),
-      ),
+    put(key, value, options = {}) {
+      return rejectExtra(arguments, 3) ?? guarded(options, (all) => put(core, key, value, all));
+    },
+    delete(key, options = {}) {
+      return rejectExtra(arguments, 2) ?? guarded(options, (all) => deleteKey(core, key, all));
+    },
+    deleteRange(range, options = {}) {
+      const write = (all: PutOptions): Promise<DeleteRangeResult> => deleteRange(core, range, all);
+      return rejectExtra(arguments, 2) ?? guarded(options, write, () => [range]);
+    },
+    txn(asked, options = {}) {
+      const write = (all: PutOptions): Promise<TxnResult> => txn(core, asked, all);
+      return rejectExtra(arguments, 2) ?? guarded(options, write, () => guardSourcesOf(asked));
+    },
   };
 }

@@ -1,7 +1,8 @@
 import type { CampaignId, FencingToken, LeaseId } from '@raftd/protocol';
-import { checkOptions, warnIgnored } from '../arguments/options.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
-import { checkFunction, checkWait } from '../arguments/values.js';
+import { checkChoice, checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
@@ -143,22 +144,20 @@ export class Leadership {
    * wait lasts at most one TTL, unless `calmMs` is set or each renewal takes half the TTL or more.
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     checkWait('timeoutMs', options.timeoutMs);
     return untilHeld(this.#core, this.#grant, options);
   }
 
   /** Reads the election's last checkpoint. Call it before you start working. */
   async resume<T>(options: CallOptions = {}): Promise<Progress<T>> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     this.#grant.assertAlive();
     const { election, guard } = this;
     const signal = this.#grant.writing;
-    return resume<T>(
-      this.#core.requests,
-      { election, guard, signal, log: this.#core.ports.log },
-      options,
-    );
+    return resume<T>(this.#core.requests, { election, guard, signal }, options);
   }
 
   /**
@@ -170,8 +169,8 @@ export class Leadership {
     listener: (value: LeadershipEvents[T]) => void,
   ): () => void {
     checkFunction('listener', listener);
-    if (event !== 'state' && event !== 'lost')
-      warnIgnored(this.#core.ports.log, `on('${String(event)}')`, 'the events are state and lost');
+    checkChoice('event', event, ['state', 'lost']);
+    checkArgumentCount(arguments, 2);
     let last = this.#grant.state;
     return this.#grant.onChange(() => {
       const { state, loss } = this.#grant;
@@ -200,7 +199,8 @@ export class Leadership {
    * callback finishes.
    */
   async resign(options: CallOptions = {}): Promise<void> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     return this.#grant.resign(options);
   }
 

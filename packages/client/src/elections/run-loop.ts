@@ -60,7 +60,7 @@ export async function run(
   call: RunCall,
 ): Promise<void> {
   call.isFatal = true;
-  checkOptions(core, shapes.RUN, options);
+  checkOptions(shapes.RUN, options);
   checkCampaign(core, election, options);
   checkFunction('body', body);
   checkKillSwitch(core, options);

@@ -1,7 +1,7 @@
 // What the `run` methods of elections, locks and semaphores share: their arguments, and what
 // happens to a failure that the caller does not handle.
 
-import { checkArgumentCount } from '../arguments/options.js';
+import { rejectExtra } from '../arguments/count.js';
 import { LeadershipLostError, RaftdError } from '../base/errors.js';
 import { weakly } from '../base/scopes.js';
 import type { LeaseContext } from '../core/contexts.js';
@@ -56,7 +56,8 @@ export function startRun<Options extends Signals, Body, T>(
   args: RunArguments<Options, Body>,
   run: (options: Options, body: Body, call: RunCall) => Promise<T>,
 ): Promise<T> {
-  checkArgumentCount(core, 'run(options, body)', args, 2);
+  const refused = rejectExtra(args, 2);
+  if (refused !== undefined) return refused;
   const [options = {} as Options, body] = args.length === 1 ? [undefined, ...args] : args;
   let resolve!: (value: T) => void;
   let reject!: (error: unknown) => void;

@@ -1,4 +1,5 @@
-import { checkArgumentCount, checkOptions } from '../arguments/options.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkInteger, checkWait } from '../arguments/values.js';
 import { waitLimit, type WaitLimit } from '../calls/wait-limit.js';
@@ -50,8 +51,8 @@ export class Barrier {
    * opened during a disconnection.
    */
   async enter(options: EnterOptions = {}): Promise<Entered> {
-    checkArgumentCount(this.#core, 'enter(options)', arguments, 1);
-    checkOptions(this.#core, shapes.JOIN, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.JOIN, options);
     const core = this.#core;
     const { timeoutMs, ...join } = options;
     checkWait('timeoutMs', timeoutMs);
@@ -216,7 +217,8 @@ export class Entered {
    * `leave()` again.
    */
   async leave(options: ObserveOptions = {}): Promise<void> {
-    checkOptions(this.#core, shapes.SIGNAL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.SIGNAL, options);
     const { signal } = options;
     if (this.#isOver) return;
     await this.#membership.leave();

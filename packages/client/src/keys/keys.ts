@@ -64,13 +64,16 @@ export function checkEncodable(field: string, bytes: Uint8Array): Uint8Array {
 
 export function toRange(range: KeyRange): ByteRange {
   checkObject('range', range, '{ prefix } or { start, end }');
-  if ('prefix' in range) {
-    const start = toKey(range.prefix, 'prefix');
-    return { start, end: prefixEnd(start) };
+  const { prefix, start, end } = range as Partial<Record<'prefix' | 'start' | 'end', Bytes>>;
+  const hasBounds = start !== undefined || end !== undefined;
+  if ('prefix' in range && !hasBounds) {
+    const first = toKey(range.prefix, 'prefix');
+    return { start: first, end: prefixEnd(first) };
   }
+  if (prefix !== undefined) throw invalidArgument('prefix', 'cannot be combined with start or end');
   return {
-    start: toKey(range.start, 'start'),
-    end: range.end === undefined ? undefined : toKey(range.end, 'end'),
+    start: toKey(start as Bytes, 'start'),
+    end: end === undefined ? undefined : toKey(end, 'end'),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { ClientCommand, Consistency, LeaseId, Revision } from '@raftd/protocol';
-import { checkFields, checkOptions, isHandle, warnIgnored } from '../arguments/options.js';
+import { checkFields, checkOptions, isHandle } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
@@ -22,8 +22,7 @@ export interface PutOptions extends WriteOptions {
   /** The key is deleted when this lease ends. */
   readonly lease?: LeaseRef | undefined;
   /**
-   * Deletes the key after this many ms, from 500 ms to 24 h, using a new lease. Ignored if `lease`
-   * is set.
+   * Deletes the key after this many ms, from 500 ms to 24 h, using a new lease. Not with `lease`.
    */
   readonly ttlMs?: number | undefined;
   /** Writes only if the key does not exist. The result's `succeeded` is true if it was written. */
@@ -86,7 +85,7 @@ export async function deleteKey(
   key: Bytes,
   options: WriteOptions,
 ): Promise<DeleteResult> {
-  checkOptions(core, shapes.WRITE, options);
+  checkOptions(shapes.WRITE, options);
   const asked = dataCommand({ type: 'delete', key: toKey(key), guards: toGuards(options) });
   const { revision, deleted } = await command(core.requests, 'delete', asked, options);
   return { revision, deleted };
@@ -97,25 +96,19 @@ export async function deleteRange(
   range: KeyRange,
   options: WriteOptions,
 ): Promise<DeleteRangeResult> {
-  checkOptions(core, shapes.DELETE_RANGE, options);
-  const bounds = toDeletedRange(core, range);
+  checkOptions(shapes.DELETE_RANGE, options);
+  const bounds = toDeletedRange(range);
   const guards = toGuards(options, range);
   const asked = dataCommand({ type: 'delete-range', ...bounds, guards });
   const { revision, deleted, more } = await command(core.requests, 'delete-range', asked, options);
   return { revision, deleted, more };
 }
 
-/**
- * Validates a range to delete. Rejects `prefix` combined with `start` or `end`, because ignoring
- * either would delete more keys than the caller intended.
- */
-export function toDeletedRange(core: CallContext, range: KeyRange): ByteRange {
-  checkFields(core, shapes.DELETED_BOUNDS, range);
+export function toDeletedRange(range: KeyRange): ByteRange {
+  checkFields(shapes.DELETED_BOUNDS, range);
   const bounds = toRange(range);
-  const { start, end } = range as { readonly start?: Bytes; readonly end?: Bytes };
-  if ('prefix' in range && (start !== undefined || end !== undefined)) {
-    throw invalidArgument('prefix', 'cannot be combined with start or end');
-  }
+  // An unset variable for the prefix must not widen the range.
+  if ('prefix' in range) toKey(range.prefix, 'prefix');
   return bounds;
 }
 
@@ -125,7 +118,7 @@ export async function put(
   value: Bytes,
   options: PutOptions,
 ): Promise<PutResult> {
-  checkOptions(core, shapes.PUT, options);
+  checkOptions(shapes.PUT, options);
   const asked: PutCommand = {
     type: 'put',
     key: toKey(key),
@@ -135,15 +128,13 @@ export async function put(
   };
   const write = options.ifAbsent === true ? putIfAbsent : putAlways;
   const { ttlMs } = options;
-  if (ttlMs !== undefined) {
-    if (asked.lease === undefined && !isHandle(options)) {
-      return await withTtl(core, ttlMs, options, (lease, call) =>
-        write(core.requests, { ...asked, lease }, call),
-      );
-    }
-    warnIgnored(core.ports.log, 'ttlMs', 'pass either { lease } or { ttlMs }');
-  }
-  return await write(core.requests, forLeases(asked, [options.lease]), options);
+  if (ttlMs === undefined)
+    return await write(core.requests, forLeases(asked, [options.lease]), options);
+  if (isHandle(options)) throw invalidArgument('options', 'must not be a lease; pass { lease }');
+  if (asked.lease !== undefined) throw invalidArgument('ttlMs', 'cannot be combined with lease');
+  return await withTtl(core, ttlMs, options, (lease, call) =>
+    write(core.requests, { ...asked, lease }, call),
+  );
 }
 
 async function putAlways(caller: Caller, asked: PutCommand, call: CallOptions): Promise<PutResult> {

@@ -67,11 +67,11 @@ export async function txn(
   options: WriteOptions,
 ): Promise<TxnResult> {
   checkObject('txn', asked);
-  checkFields(core, shapes.TXN, asked);
-  checkOptions(core, shapes.WRITE, options);
-  const compares = listOf('compare', asked.compare).map((one) => toCompare(core, one));
-  const success = listOf('then', asked.then).map((one) => toOperation(core, 'then', one));
-  const failure = listOf('else', asked.else).map((one) => toOperation(core, 'else', one));
+  checkFields(shapes.TXN, asked);
+  checkOptions(shapes.WRITE, options);
+  const compares = listOf('compare', asked.compare).map((one) => toCompare(one));
+  const success = listOf('then', asked.then).map((one) => toOperation('then', one));
+  const failure = listOf('else', asked.else).map((one) => toOperation('else', one));
   const limit = DEFAULT_WIRE_LIMITS.txnOperationsMax;
   const count = compares.length + success.length + failure.length;
   if (count > limit) throw limitExceeded('txn', limit, 'comparisons and operations');
@@ -104,8 +104,8 @@ const TARGETS: ReadonlySet<unknown> = new Set<TxnCompare['target']>([
   'mod-revision',
 ]);
 
-function toCompare(core: CallContext, compare: TxnCompare): Compare {
-  checkFields(core, shapes.COMPARISON, compare);
+function toCompare(compare: TxnCompare): Compare {
+  checkFields(shapes.COMPARISON, compare);
   const key = toKey(compare.key);
   const { operator, target } = compare;
   if (!OPERATORS.has(operator)) {
@@ -127,19 +127,19 @@ function unknownChoice(field: string, value: unknown, choices: ReadonlySet<unkno
   return `has an unknown ${field}: ${String(value)}; use one of ${[...choices].join(', ')}`;
 }
 
-function toOperation(core: CallContext, field: string, operation: TxnOperation): Operation {
+function toOperation(field: string, operation: TxnOperation): Operation {
   switch (operation.type) {
     case 'put': {
-      checkFields(core, shapes.PUT_OPERATION, operation);
+      checkFields(shapes.PUT_OPERATION, operation);
       const { key, value, lease } = operation;
       return { type: 'put', key: toKey(key), value: toValue(value), lease: toLeaseId(lease) };
     }
     case 'get':
     case 'delete':
-      checkFields(core, shapes.KEY_OPERATION, operation);
+      checkFields(shapes.KEY_OPERATION, operation);
       return { type: operation.type, key: toKey(operation.key) };
     case 'delete-range':
-      return { type: 'delete-range', ...toDeletedRange(core, operation) };
+      return { type: 'delete-range', ...toDeletedRange(operation) };
     default: {
       const { type } = operation satisfies never as { readonly type: unknown };
       throw invalidArgument(field, `has an operation of an unknown type: ${String(type)}`);

@@ -1,4 +1,5 @@
 import type { LeaseId } from '@raftd/protocol';
+import { checkArgumentCount } from '../arguments/count.js';
 import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkLeaseId } from '../arguments/values.js';
@@ -87,7 +88,8 @@ export class Lease {
 
   /** Ends the lease, and resolves once the cluster confirms. It is safe to retry on failure. */
   async revoke(options: CallOptions = {}): Promise<void> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     this.#held.lose('resigned');
     if (this.#revoked) return;
     const describe = (): TracedOperation => ({ operation: 'revoke' });

@@ -1,4 +1,5 @@
-import { checkArgumentCount, checkOptions } from '../arguments/options.js';
+import { checkArgumentCount, rejectExtra } from '../arguments/count.js';
+import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
@@ -48,7 +49,7 @@ export type LockBody<T> = (lock: HeldLock) => Promise<T> | T;
 export class HeldLock extends Leadership {
   /** Releases the lock. Releasing it twice, or after it was lost, is not an error. */
   release(options: CallOptions = {}): Promise<void> {
-    return this.resign(options);
+    return rejectExtra(arguments, 1) ?? this.resign(options);
   }
 }
 
@@ -64,8 +65,8 @@ export class Lock {
 
   /** Waits for the lock. `await using` releases it at the end of the block. */
   async acquire(options: LockOptions = {}): Promise<HeldLock> {
-    checkArgumentCount(this.#core, 'acquire(options)', arguments, 1);
-    checkOptions(this.#core, shapes.ACQUIRE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.ACQUIRE, options);
     const core = this.#core;
     return new HeldLock(core, await win(core, this.name, toCampaign(core, this.name, options)));
   }
@@ -84,7 +85,7 @@ export class Lock {
   }
 
   async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
-    checkOptions(this.#core, shapes.LOCK_RUN, options);
+    checkOptions(shapes.LOCK_RUN, options);
     return await runLocked(this.#core, this.name, options, body);
   }
 }

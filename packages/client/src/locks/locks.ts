@@ -1,4 +1,5 @@
-import { checkArgumentCount, checkOptions } from '../arguments/options.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
@@ -69,6 +70,7 @@ export class HeldLocks {
 
   /** Releases all of the locks. Releasing them twice, or after a loss, is not an error. */
   async release(options: CallOptions = {}): Promise<void> {
+    checkArgumentCount(arguments, 1);
     const releases = this.#locks.map((lock) => lock.release(options));
     await Promise.allSettled(releases);
     await Promise.all(releases);
@@ -103,8 +105,8 @@ export class Locks {
 
   /** Waits for all of the locks. `await using` releases them at the end of the block. */
   async acquire(options: LockOptions = {}): Promise<HeldLocks> {
-    checkArgumentCount(this.#core, 'acquire(options)', arguments, 1);
-    checkOptions(this.#core, shapes.ACQUIRE, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.ACQUIRE, options);
     const grants = await this.#core.untilClosed(this.#takeAll(options, win));
     return new HeldLocks(this.#core, grants, endTogether(grants, false));
   }
@@ -118,7 +120,7 @@ export class Locks {
 
   async #run<T>(options: LockRunOptions, body: LocksBody<T>): Promise<T> {
     const core = this.#core;
-    checkOptions(core, shapes.LOCK_RUN, options);
+    checkOptions(shapes.LOCK_RUN, options);
     checkFunction('body', body);
     checkKillSwitch(core, options);
     let state: BodyState = 'not-started';

@@ -5,7 +5,8 @@ import type {
   MemberAddress,
   MemberChange,
 } from '@raftd/protocol';
-import { checkOptions } from '../arguments/options.js';
+import { checkArgumentCount } from '../arguments/count.js';
+import { checkFields, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFlag, checkName, checkObject, checkText } from '../arguments/values.js';
 import type { AdministrationRequest } from '../calls/call-body.js';
@@ -54,19 +55,24 @@ export class Members {
 
   /** Asks the cluster for its members. */
   async list(options: CallOptions = {}): Promise<MemberList> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 1);
+    checkOptions(shapes.CALL, options);
     return this.#ask({ type: 'member-list' }, options);
   }
 
   /** Adds a node, which must then start with `--join`. It becomes a voter once it has caught up. */
   async add(member: NewMember, options: CallOptions = {}): Promise<MemberList> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.CALL, options);
+    checkFields(shapes.NEW_MEMBER, member);
     return this.#change({ type: 'add', ...toMember(member), replaces: undefined }, options);
   }
 
   /** Like `add`, but also removes the old member when the new one becomes a voter. */
   async replace(old: string, member: NewMember, options: CallOptions = {}): Promise<MemberList> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 3);
+    checkOptions(shapes.CALL, options);
+    checkFields(shapes.NEW_MEMBER, member);
     const replaces = checkName('old', old) as NodeId;
     return this.#change({ type: 'add', ...toMember(member), replaces }, options);
   }
@@ -79,21 +85,25 @@ export class Members {
     id: string,
     options: CallOptions & { readonly force?: boolean | undefined } = {},
   ): Promise<MemberList> {
-    checkOptions(this.#core, shapes.REMOVE_MEMBER, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.REMOVE_MEMBER, options);
     const { force = false } = options;
     return this.#change({ type: 'remove', id: checkName('id', id) as NodeId, force }, options);
   }
 
   /** Promotes a caught-up learner to voter. This normally happens automatically. */
   async promote(id: string, options: CallOptions = {}): Promise<MemberList> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.CALL, options);
     return this.#change({ type: 'promote', id: checkName('id', id) as NodeId }, options);
   }
 
   /** Asks the cluster to admit a node that is starting. `raftd --join` calls this. */
   async join(node: JoiningNode, options: CallOptions = {}): Promise<MemberList> {
-    checkOptions(this.#core, shapes.CALL, options);
+    checkArgumentCount(arguments, 2);
+    checkOptions(shapes.CALL, options);
     checkObject('member', node);
+    checkFields(shapes.JOINING_NODE, node);
     const { rejoin = false } = node;
     checkFlag('rejoin', rejoin);
     const incarnation = checkName('incarnation', node.incarnation);

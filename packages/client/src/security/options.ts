@@ -59,14 +59,17 @@ export function checkSecurity(endpoints: string, options: SecurityOptions): Secu
   const { auth, tls = /wss:\/\//i.test(endpoints) ? {} : undefined } = options;
   if (tls !== undefined) checkTls(endpoints, tls);
   if (auth === undefined) return { tls };
-  const fields = Object.keys(auth ?? {})
+  const given = Object.entries(auth ?? {}).filter(([, value]) => value !== undefined);
+  const fields = given
+    .map(([field]) => field)
     .sort()
     .join();
   if (fields !== 'token' && fields !== 'password,user') {
     throw invalidArgument('auth', 'must be { token } or { user, password }');
   }
-  for (const [field, value] of Object.entries(auth)) checkCredential(`auth.${field}`, value);
-  return { tls, auth: 'token' in auth ? { token: auth.token.trim() } : auth };
+  for (const [field, value] of given) checkCredential(`auth.${field}`, value);
+  const set = Object.fromEntries(given) as AuthOptions;
+  return { tls, auth: 'token' in set ? { token: set.token.trim() } : set };
 }
 
 /** Validates a user name, password or token. The error never includes the value. */
@@ -79,7 +82,9 @@ export function checkCredential(field: string, value: unknown): void {
 function checkTls(endpoints: string, tls: TlsOptions): void {
   const shape = `{ ${TLS_FIELDS.join(', ')} }`;
   if (typeof tls !== 'object' || tls === null) throw invalidArgument('tls', `must be ${shape}`);
-  const unknown = Object.keys(tls).find((field) => !TLS_FIELDS.includes(field));
+  const unknown = Object.keys(tls).find(
+    (field) => !TLS_FIELDS.includes(field) && Reflect.get(tls, field) !== undefined,
+  );
   if (unknown !== undefined)
     throw invalidArgument(`tls.${unknown}`, `is not supported; use ${shape}`);
   if (tls.optional !== true && /ws:\/\//i.test(endpoints)) {

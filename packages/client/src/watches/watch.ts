@@ -1,5 +1,8 @@
 import type { ChangeEvent, Changes, EndReason, KeyRecord, Revision } from '@raftd/protocol';
+import { checkFields } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
 import { checkObject } from '../arguments/values.js';
+import { invalidArgument } from '../base/errors.js';
 import type { WatchContext } from '../core/contexts.js';
 import { KeyValue } from '../keys/key-value.js';
 import {
@@ -157,6 +160,24 @@ function toKeyValue(record: KeyRecord | undefined): KeyValue | undefined {
 
 function toScope(scope: WatchScope): ReturnType<typeof toRange> {
   checkObject('scope', scope, '{ key }, { prefix } or { start, end }');
-  if ('key' in scope) return toSingleRange(scope.key);
-  return toRange('range' in scope ? scope.range : scope);
+  const chosen = toOneScope(scope);
+  return 'key' in chosen ? toSingleRange(chosen.key) : toRange(chosen.range);
+}
+
+type AnyScope = Partial<Record<'key' | 'prefix' | 'start' | 'end', Bytes> & { range: KeyRange }>;
+
+/** Returns the key or the range that a scope names. Throws INVALID_ARGUMENT if it names both. */
+export function toOneScope(
+  scope: WatchScope,
+): { readonly key: Bytes } | { readonly range: KeyRange } {
+  checkFields(shapes.SCOPE, scope);
+  const { key, range, prefix, start, end } = scope as AnyScope;
+  const hasBounds = (prefix ?? start ?? end) !== undefined;
+  if (key !== undefined && (hasBounds || range !== undefined))
+    throw invalidArgument('key', 'cannot be combined with a range');
+  if (range !== undefined && hasBounds)
+    throw invalidArgument('range', 'cannot be combined with prefix, start or end');
+  checkFields(shapes.BOUNDS, range);
+  if (range !== undefined) return { range };
+  return 'key' in scope && !hasBounds ? { key: scope.key } : { range: scope as KeyRange };
 }

@@ -38,9 +38,9 @@ const keys = (field: string, call: (wrong: Untyped) => unknown) => each(field, N
 const options = (call: (wrong: Untyped) => unknown, rest = {}): readonly Wrong[] => [
   ...each('options', [null, 5, 'x', () => 1], call),
   ...each('signal', [null, 5, {}, 'x'], (signal) => call({ ...rest, signal } as Untyped)),
-  // Every method must reject an invalid fencing token or condition, and a misspelled option,
-  // instead of ignoring it.
-  ...['guard', 'token', 'if', 'singal'].flatMap((name) =>
+  ...each('options', [[], new Map(), Promise.resolve({}), new AbortController().signal], call),
+  // Every method must reject an invalid fencing token or condition, and an unknown option.
+  ...['guard', 'token', 'if', 'singal', 'maxRuns'].flatMap((name) =>
     each(name, [5], (value) => call({ ...rest, [name]: value } as Untyped)),
   ),
 ];
@@ -156,6 +156,9 @@ const OF_CLIENT: Wrongs = {
     ...each('dryRun', ['no'], (dryRun) => client.job('j').backfill({ from: 0, dryRun })),
     ...each('reason', [5, null], (reason) => client.job('j').trigger({ reason })),
     ...each('tick', [null, 'today', {}], (tick) => client.job('j').retry({ tick })),
+    ...['trigger', 'remove', 'pause', 'resume'].flatMap((method) =>
+      each('dryRun', [true], (dryRun) => client.job('j')[method]({ dryRun })),
+    ),
     ...each('id', ['1', 1.5], (id) => client.job('j').cancel(id)),
   ],
   listJobs: [

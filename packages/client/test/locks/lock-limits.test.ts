@@ -8,7 +8,7 @@ import { TTL } from '../harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
-captureWarnings('RAFTD_HELD_TOO_LONG', 'RAFTD_IGNORED_OPTION');
+captureWarnings('RAFTD_HELD_TOO_LONG');
 
 let world: World;
 let cluster: FakeCluster;
@@ -116,12 +116,9 @@ describe.each(['lock', 'semaphore'])('a %s', (kind) => {
     expect(valueOf(next).held).toBe(true);
   });
 
-  it('warns that it ignores timeoutMs', async () => {
-    await acquire();
+  it('refuses timeoutMs, and names the limits', async () => {
     const waiting = await acquire({ timeoutMs: 100 } as LockOptions);
-    await world.advance(1_000);
-    expect(waiting.now.state).toBe('pending');
-    expect(logged('option_ignored')).toHaveLength(1);
+    expect(errorOf(waiting).message).toMatch(/^timeoutMs .* use waitMs .* maxHoldMs/);
   });
 
   it('refuses invalid limits', async () => {
@@ -133,13 +130,4 @@ describe.each(['lock', 'semaphore'])('a %s', (kind) => {
     const onLease = valueOf(leasing);
     expect(await messageOf({ maxHoldMs: 1, onLease })).toMatch(/^maxHoldMs .* onLease/);
   });
-});
-
-it('an election ignores the limits of locks, and warns', async () => {
-  stop.abort();
-  const options: LockOptions = { maxHoldMs: 100, waitSignal: stop.signal };
-  const campaigning = watchOutcome(client.election('e').campaign(options));
-  await world.advance(1_000);
-  expect(valueOf(campaigning).held).toBe(true);
-  expect(logged('option_ignored')).toHaveLength(2);
 });

@@ -200,11 +200,7 @@ for (const hook of ['onStart', 'onEnd']) {
   });
 }
 
-it('warns that it ignores a provider', () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  registerTracing()();
-  expect(warn).not.toHaveBeenCalled();
-  Reflect.apply(registerTracing, undefined, [trace.getTracerProvider()])();
-  expect(warn.mock.calls[0]?.[0]).toContain('provider.register()');
-  warn.mockRestore();
+it('refuses a provider', () => {
+  const register = () => Reflect.apply(registerTracing, undefined, [trace.getTracerProvider()]);
+  expect(register).toThrow('provider.register()');
 });

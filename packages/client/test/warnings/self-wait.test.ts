@@ -7,7 +7,6 @@ import { valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
 captureWarnings(
-  'RAFTD_IGNORED_OPTION',
   'RAFTD_JOB_CLUSTER_UNREACHABLE',
   'RAFTD_LOCK_ORDER',
   'RAFTD_RETURNED_AT_ONCE',
@@ -134,14 +133,6 @@ it('forgets a call that has ended', async () => {
   await warningsAfter(client.election('x').run(() => {}));
   await warningsAfter(client.schedule('x', { cron: 'invalid' }, () => {}));
   expect(Reflect.get(world.process, Symbol.for('raftd.loops')).size).toBe(0);
-});
-
-it.each(['lock', 'election', 'group', 'job'])('%s() warns of a second argument', (method) => {
-  const ignored = () => world.logged.filter(({ event }) => event === 'option_ignored').length;
-  ['a', 'b'].map(client[method], client);
-  expect(ignored()).toBe(0);
-  client[method]('x', method === 'lock' ? () => {} : { ttlMs: 2_000 });
-  expect(ignored()).toBe(1);
 });
 
 describe('locks in opposite orders', () => {

@@ -7,12 +7,8 @@
 import { lstat, rename } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  BaseFence,
-  checkOptionNames,
-  type FenceOptions,
-  type ParsedSource,
-} from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, type FenceOptions, type ParsedSource } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';
@@ -24,6 +20,7 @@ import { targetOf } from './target.js';
 
 /** Guards the files in an existing directory and below it. */
 export function createFence(directory: string | URL, options: FenceOptions = {}): Fence {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(directory, options);
 }
 
@@ -41,6 +38,7 @@ export class Fence extends BaseFence {
 
   /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
+    checkArgumentCount('raise', arguments, 1);
     const parsed = this.parse(source);
     const { grant, changes } = parsed;
     if (grant === undefined) return this.countAccepted(parsed, false);
@@ -56,6 +54,7 @@ export class Fence extends BaseFence {
    * to the guard's directory. A replaced file keeps its mode. A Node.js stream is always closed.
    */
   async write(source: GrantSource, path: string, content: FileContent): Promise<void> {
+    checkArgumentCount('write', arguments, 3);
     const close = adopt(content);
     try {
       // Refuse options: ignoring one such as `{ flag: 'a' }` would lose the old content.

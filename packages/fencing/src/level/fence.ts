@@ -1,15 +1,16 @@
-import { BaseFence, type FenceOptions, unknownOptions } from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import { enqueue } from '../queue.js';
 import type { Maximum } from '../rule.js';
-import { warnOnce } from '../warnings.js';
 import type { FenceOperation, LevelLike } from './database.js';
 import { putMaximum, readMaximum, touchesRecords } from './records.js';
 import { assertWritable, writeBatch } from './write-batch.js';
 
 /** Creates a `Fence`, which checks the fencing tokens of writes to one LevelDB database. */
 export function createFence(db: LevelLike, options: FenceOptions = {}): Fence {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(db, options);
 }
 
@@ -20,16 +21,14 @@ export class Fence extends BaseFence {
 
   constructor(db: LevelLike, options: FenceOptions = {}) {
     super(options);
-    // The other guards throw, but released programs may pass unknown options to this one.
-    for (const problem of unknownOptions(options)) {
-      warnOnce('RAFTD_IGNORED_OPTION', problem, `the LevelDB guard ignores the ${problem}`);
-    }
+    checkOptionNames(options);
     this.#db = db;
     this.#root = db.db ?? db;
   }
 
   /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
+    checkArgumentCount('raise', arguments, 1);
     await this.write(source, []);
   }
 
@@ -39,6 +38,7 @@ export class Fence extends BaseFence {
    * unknown. After an I/O error, writes throw REOPEN_REQUIRED until the database is reopened.
    */
   async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
+    checkArgumentCount('write', arguments, 2);
     const parsed = this.parse(source);
     const { lock, grants, changes } = parsed;
     // Copy the operations, because the caller may change them while the write is queued.

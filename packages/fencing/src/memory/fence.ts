@@ -1,4 +1,5 @@
-import { BaseFence, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
@@ -20,6 +21,7 @@ export function createFence<Key = string, Value = unknown>(
   data: Map<Key, Value>,
   options: FenceOptions = {},
 ): Fence<Key, Value> {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(data, options);
 }
 
@@ -38,6 +40,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
 
   /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
+    checkArgumentCount('raise', arguments, 1);
     await this.write(source, () => undefined);
   }
 
@@ -49,6 +52,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
     source: GrantSource,
     work: (transaction: Transaction<Key, Value>) => T | Promise<T>,
   ): Promise<T> {
+    checkArgumentCount('write', arguments, 2);
     const parsed = this.parse(source);
     const { grant, grants } = parsed;
     if (typeof work !== 'function') {

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientSession, Db, MongoError } from 'mongodb';
-import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, checkDriver, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
@@ -37,6 +38,7 @@ const INTERRUPTED = 11_601;
 
 /** Guards writes to one database of a MongoDB replica set. */
 export function createFence(db: Db, options: MongoFenceOptions = {}): Fence {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(db, options);
 }
 
@@ -57,6 +59,7 @@ export class Fence extends BaseFence {
 
   /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
+    checkArgumentCount('raise', arguments, 1);
     await this.write(source, () => undefined);
   }
 
@@ -65,6 +68,7 @@ export class Fence extends BaseFence {
    * database. The transactions of one lock run one at a time.
    */
   async write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
+    checkArgumentCount('write', arguments, 2);
     const parsed = this.parse(source);
     const { grants, changes } = parsed;
     // The locks of a set all use the same documents, so their writes share the first lock's queue.

@@ -15,6 +15,7 @@
 // 5. It moves `charges` from the list of `old` to that of `billing`. Guards compare these lists
 //    with the triggers that exist.
 
+import { checkArgumentCount } from '../arguments.js';
 import { FenceError } from '../fence-error.js';
 import { FAMILIES, familyOf } from '../sql/families.js';
 import { parseLocks, parseTables, parseUsers, type Protection } from '../sql/protection.js';
@@ -85,6 +86,7 @@ const RESTORE_MODE = 'SET sql_mode = COALESCE(@raftd_sql_mode, @@sql_mode), @raf
  * that a table had.
  */
 export function migrationStatements(protection?: Protection): string[] {
+  checkArgumentCount('migrationStatements', arguments, 1);
   const plan = planOf(protection);
   return [
     assertServer(),

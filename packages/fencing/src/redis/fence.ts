@@ -1,11 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import {
-  BaseFence,
-  checkDriver,
-  checkOptionNames,
-  type FenceOptions,
-  type ParsedSource,
-} from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, checkDriver, type FenceOptions, type ParsedSource } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import { type Maximum, parseMaximum } from '../rule.js';
@@ -35,6 +30,7 @@ export interface RedisClient {
 
 /** Creates a `Fence`, which checks the fencing tokens of writes to one Redis server. */
 export function createFence(redis: RedisClient, options: FenceOptions = {}): Fence {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(redis, options);
 }
 
@@ -60,6 +56,7 @@ export class Fence extends BaseFence {
    * reads the data, so that the previous leader cannot write after that read.
    */
   async raise(source: GrantSource): Promise<void> {
+    checkArgumentCount('raise', arguments, 1);
     await this.write(source, []);
   }
 
@@ -68,11 +65,13 @@ export class Fence extends BaseFence {
    * without the driver's conversions. A value that is not valid UTF-8 is returned as a Buffer.
    */
   async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
+    checkArgumentCount('write', arguments, 2);
     return (await this.writeBuffer(source, commands)).map(toText);
   }
 
   /** Like `write`, but returns every stored value as a Buffer. */
   async writeBuffer(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
+    checkArgumentCount('writeBuffer', arguments, 2);
     if (!Array.isArray(commands)) {
       throw new FenceError('INVALID_OPERATION', "commands must be an array, like [['SET', k, v]]");
     }

@@ -1,5 +1,6 @@
 import type { S3Client } from '@aws-sdk/client-s3';
-import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, checkDriver, type FenceOptions } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';
@@ -33,6 +34,7 @@ interface UploadState {
 
 /** Guards a set of keys per lock, stored in an S3 bucket. */
 export function createFence(client: S3Client, options: S3FenceOptions): Fence {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(client, options);
 }
 
@@ -54,6 +56,7 @@ export class Fence extends BaseFence {
 
   /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
+    checkArgumentCount('raise', arguments, 1);
     await this.write(source, []);
   }
 
@@ -62,6 +65,7 @@ export class Fence extends BaseFence {
    * operations with one conditional put of the lock's manifest.
    */
   async write(source: GrantSource, operations: readonly S3Operation[]): Promise<void> {
+    checkArgumentCount('write', arguments, 2);
     const parsed = this.parse(source);
     const { grant, lock } = parsed;
     if (lock === undefined) {
@@ -77,6 +81,7 @@ export class Fence extends BaseFence {
 
   /** Returns the committed value of one of the lock's keys. */
   async get(lock: string, key: string): Promise<Buffer | undefined> {
+    checkArgumentCount('get', arguments, 2);
     let missing: string | undefined;
     for (;;) {
       const name = (await readManifest(this.#bucket, lock)).objects.get(key);
@@ -94,6 +99,7 @@ export class Fence extends BaseFence {
 
   /** Returns the lock's keys, in the order in which they were added. */
   async keys(lock: string): Promise<string[]> {
+    checkArgumentCount('keys', arguments, 1);
     return [...(await readManifest(this.#bucket, lock)).objects.keys()];
   }
 

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { unknownName } from '../arguments.js';
 import { FenceError } from '../fence-error.js';
 import { MAX_NAME_LENGTH } from '../grant.js';
 
@@ -30,6 +31,8 @@ export function changesOf(operations: readonly S3Operation[], token: bigint): Ch
     if (typeof key !== 'string' || key.length === 0 || key.length > MAX_NAME_LENGTH) {
       throw invalid(`key must be a string of 1 to ${MAX_NAME_LENGTH} characters`);
     }
+    const unknown = unknownName(operation ?? {}, 'type', 'key', 'value');
+    if (unknown !== undefined) throw invalid(`unknown field ${unknown}; use type, key, value`);
     const name = `${token}/${randomUUID()}`;
     changes.set(key, type === 'put' ? { name, value: copyOf(key, value) } : undefined);
   }

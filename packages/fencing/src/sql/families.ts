@@ -1,6 +1,7 @@
 // Triggers and the fence table identify a family of locks by a name with the reserved prefix
 // `FAMILIES`, so that they can store it like the name of one lock.
 
+import { unknownName } from '../arguments.js';
 import { isName, MAX_NAME_LENGTH } from '../grant.js';
 
 /** All locks whose names start with a prefix, such as the shards of a set or a lock per account. */
@@ -39,7 +40,7 @@ export function familyOf(name: string): LockFamily | undefined {
 /** Validates a family that a user gave. Throws a `TypeError` if it is invalid. */
 export function parseFamily(given: LockFamily): LockFamily {
   const { prefix, column, ...others } = given;
-  const [unknown] = Object.keys(others);
+  const unknown = unknownName(others);
   if (unknown !== undefined) {
     throw new TypeError(`unknown field ${unknown}; a family of locks is { prefix, column }`);
   }

@@ -1,5 +1,6 @@
 import { isAsyncFunction } from 'node:util/types';
-import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { checkArgumentCount, checkOptionNames } from '../arguments.js';
+import { BaseFence, checkDriver, type FenceOptions } from '../base-fence.js';
 import { grantsOf, isBelow } from '../count-change.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
@@ -18,6 +19,7 @@ const REPLACE = 'REPLACE INTO raftd_fence VALUES (?, ?, ?)';
 
 /** Guards writes to SQLite. Like the driver, the guard is synchronous. */
 export function createFence<Db extends SqliteLike>(db: Db, options: FenceOptions = {}): Fence<Db> {
+  checkArgumentCount('createFence', arguments, 2);
   return new Fence(db, options);
 }
 
@@ -41,6 +43,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
    * reads the data, so that the previous leader cannot write after that read.
    */
   raise(source: GrantSource): void {
+    checkArgumentCount('raise', arguments, 1);
     this.write(source, () => undefined);
   }
 
@@ -50,6 +53,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
    * works only inside it.
    */
   write<T>(source: GrantSource, work: (db: Db) => T): T {
+    checkArgumentCount('write', arguments, 2);
     const parsed = this.parse(source);
     const { grants, changes } = parsed;
     // Reject async functions up front: statements after an await would run outside the transaction.

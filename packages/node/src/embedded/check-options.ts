@@ -56,7 +56,9 @@ export function checkOptions(options: NodeOptions, environment: Environment): La
     throw new NodeError('INVALID_VALUE', 'startNode takes an object, as in { id, peers, dataDir }');
   }
   const given = options as Readonly<Record<string, unknown>>;
-  const unknown = Object.keys(given).find((name) => !NAMES.includes(name));
+  const unknown = Object.keys(given).find(
+    (name) => !NAMES.includes(name) && given[name] !== undefined,
+  );
   if (unknown !== undefined) {
     const message = `\`${unknown}\` is not an option; the options are ${NAMES.join(', ')}`;
     throw new NodeError('UNKNOWN_KEY', message);

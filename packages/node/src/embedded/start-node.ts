@@ -37,6 +37,8 @@ export interface EmbeddedNode {
  * @throws A `NodeError`, or the reason of `options.signal`. The node's process has then exited.
  */
 export async function startNode(options: NodeOptions): Promise<EmbeddedNode> {
+  if (arguments[1] !== undefined)
+    throw new NodeError('INVALID_VALUE', 'startNode takes one argument, which has all options');
   const launch = checkOptions(options, process.env);
   const { signal, onError = warn, execArgv = [] } = options;
   signal?.throwIfAborted();
