@@ -38,7 +38,12 @@ export {
   unrepairedOf,
   withEntry,
 } from './stored/outcomes.js';
-export { type Change, finished, withOpenTicks, withRetryPending } from './stored/record-changes.js';
+export {
+  type Change,
+  finished,
+  withUnfinished,
+  withRetryPending,
+} from './stored/record-changes.js';
 export {
   encodeRequest,
   HISTORY_KEY,
@@ -54,7 +59,7 @@ export {
   type JobRequest,
   type JobRun,
   NO_COUNTS,
-  openTicks,
+  unfinishedTicks,
   outageKey,
   outcomesKey,
   parseEntry,

@@ -9,7 +9,7 @@ import {
   type JobHistoryEntry,
   type JobRecord,
   type JobRequest,
-  openTicks,
+  unfinishedTicks,
   type StoredRequest,
   ticksLeft,
 } from '../stored/records.js';
@@ -111,7 +111,7 @@ export class JobView {
       .map(({ key: _, needsOutcomes: __, ...it }) => it)
       .filter(({ ticksMs }) => ticksMs.length > 0);
     // After `raftctl job advance`, `running` can name a tick that is no longer open.
-    const inProgress = openTicks(record).filter(
+    const inProgress = unfinishedTicks(record).filter(
       (it) => it.request === undefined || it.scheduledAtMs === record.running?.scheduledAtMs,
     );
     const toRun = ({ action, ticksMs, force }: JobRequest): readonly number[] =>

@@ -4,7 +4,7 @@
 import { dateText, dateTickOf, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { missingPeriodAt } from '../timing/missing-dates.js';
 import { isTriggered } from '../stored/outcomes.js';
-import { openTicks } from '../stored/records.js';
+import { unfinishedTicks } from '../stored/records.js';
 import type { JobView } from './job-view.js';
 
 /** Whether the tick has run or is going to. A failed tick counts, because it can be retried. */
@@ -14,7 +14,7 @@ const hasRunOrWill = (view: JobView, tickMs: number): boolean =>
 function addedTicks(view: JobView): readonly number[] {
   return [
     ...view.outcomes.triggered.map(({ fromMs }) => fromMs),
-    ...openTicks(view.record).map(({ scheduledAtMs }) => scheduledAtMs),
+    ...unfinishedTicks(view.record).map(({ scheduledAtMs }) => scheduledAtMs),
     ...view.requests.flatMap(({ ticksMs }) => ticksMs),
   ].filter((ms) => isTriggered(ms) && hasRunOrWill(view, ms));
 }

@@ -5,7 +5,7 @@ import { invalidArgument, limitExceeded } from '@raftd/protocol';
 import { dateText, dateTickOf, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { missingBetween } from '../timing/missing-dates.js';
 import { failedTicks, rangeOf, unrepairedOf } from '../stored/outcomes.js';
-import { openTicks, recordKey } from '../stored/records.js';
+import { unfinishedTicks, recordKey } from '../stored/records.js';
 import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import type { JobView } from './job-view.js';
 import { toSpan, type When } from '../timing/time-input.js';
@@ -56,7 +56,7 @@ const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
 function tickAt(view: JobView, when: When, isRetry = false): number {
   const { timeline, outcomes, record } = view;
   const { schedules } = timeline;
-  const started = openTicks(record).map(({ scheduledAtMs }) => scheduledAtMs);
+  const started = unfinishedTicks(record).map(({ scheduledAtMs }) => scheduledAtMs);
   if (typeof when === 'number') {
     const added = [...outcomes.triggered.map(({ fromMs }) => fromMs), ...started];
     const near = new Set(added.filter((ms) => ms - (ms % 1_000) === when));
@@ -217,7 +217,7 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
 
 function currentOrNext(view: JobView): number {
   const { record, name, nowMs } = view;
-  const open = [record.running, ...openTicks(record)].find(
+  const open = [record.running, ...unfinishedTicks(record)].find(
     (tick) => tick !== undefined && view.isPending(tick.scheduledAtMs),
   );
   if (open !== undefined) return open.scheduledAtMs;

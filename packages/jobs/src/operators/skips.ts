@@ -5,7 +5,7 @@ import { isMissingTick } from '../timing/missing-dates.js';
 import { endingOf, isTriggered, type Outcomes } from '../stored/outcomes.js';
 import {
   type JobRecord,
-  openTicks,
+  unfinishedTicks,
   type StoredRequest,
   ticksLeft,
   type Unfinished,
@@ -96,7 +96,9 @@ export function skipState(
 ): SkipState {
   const earlier = requests.filter(({ action, id }) => action !== 'skip' && id < skip.id);
   const pending = new Set([
-    ...openTicks(record).flatMap((it) => ((it.request ?? 0) < skip.id ? it.scheduledAtMs : [])),
+    ...unfinishedTicks(record).flatMap((it) =>
+      (it.request ?? 0) < skip.id ? it.scheduledAtMs : [],
+    ),
     ...earlier.flatMap((request) => ticksLeft(record, request)),
   ]);
   const isAhead = (ms: number): boolean =>

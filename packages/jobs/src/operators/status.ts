@@ -7,7 +7,7 @@ import {
   type JobRecord,
   type JobRequest,
   type JobRun,
-  openTicks,
+  unfinishedTicks,
   type RunResult,
   type Unfinished,
 } from '../stored/records.js';
@@ -103,7 +103,7 @@ export function jobStatus(
   const open = openRun(record, election);
   const running = open?.result === 'running' ? open : undefined;
   const last = lastOutcome(record, open);
-  const started = openTicks(record);
+  const started = unfinishedTicks(record);
   const [unfinished] = started;
   const { ticks: unrepaired = 0, lastMs: unrepairedAtMs } = record.unrepaired ?? {};
   const timezone = record.schedules?.at(-1)?.timezone;
@@ -195,7 +195,7 @@ function hasStarted({ schedules, attempt, completed, failed }: JobRecord): boole
 /** A warning if the schedule has ended although the job has never run. */
 export function neverRanText(record: JobRecord): string | undefined {
   const { nextMs, completed, failed, last, schedules } = record;
-  const attempts = completed + failed + (last?.attempt ?? 0) + openTicks(record).length;
+  const attempts = completed + failed + (last?.attempt ?? 0) + unfinishedTicks(record).length;
   if (nextMs !== null || attempts > 0) return undefined;
   return (
     `the schedule '${schedules?.at(-1)?.cron}' has no future run, and the job has never run: its ` +

@@ -3,7 +3,7 @@
 import { iso } from '../timing/local-time.js';
 import {
   type JobRecord,
-  openTicks,
+  unfinishedTicks,
   type StoredRequest,
   ticksLeft,
   type Unfinished,
@@ -21,15 +21,15 @@ export interface Change {
 
 /**
  * Returns the record fields that hold these unfinished ticks. The schedule's tick goes into
- * `unfinished`, where `openTicks` looks for it.
+ * `unfinished`, where `unfinishedTicks` looks for it.
  */
-export function withOpenTicks(ticks: readonly Unfinished[]): Partial<JobRecord> {
+export function withUnfinished(ticks: readonly Unfinished[]): Partial<JobRecord> {
   const [unfinished, ...others] = ticks.toSorted((a, b) => (a.request ?? 0) - (b.request ?? 0));
   return { unfinished, alsoUnfinished: others.length > 0 ? others : undefined };
 }
 
 const othersThan = (record: JobRecord, tick: Unfinished): readonly Unfinished[] =>
-  openTicks(record).filter(({ scheduledAtMs }) => scheduledAtMs !== tick.scheduledAtMs);
+  unfinishedTicks(record).filter(({ scheduledAtMs }) => scheduledAtMs !== tick.scheduledAtMs);
 
 /** Stores a tick that gets a further attempt, and ends the attempt in progress. */
 export function withRetryPending(record: JobRecord, tick: Unfinished): Partial<JobRecord> {
@@ -37,7 +37,7 @@ export function withRetryPending(record: JobRecord, tick: Unfinished): Partial<J
   return {
     running: undefined,
     ...(request === undefined && { tick: iso(scheduledAtMs), attempt }),
-    ...withOpenTicks([...othersThan(record, tick), tick]),
+    ...withUnfinished([...othersThan(record, tick), tick]),
   };
 }
 
@@ -51,7 +51,7 @@ export function finished(
   const { scheduledAtMs } = tick;
   const changes = {
     running: undefined,
-    ...withOpenTicks(openTicks(record).filter(({ request }) => request !== tick.request)),
+    ...withUnfinished(unfinishedTicks(record).filter(({ request }) => request !== tick.request)),
     ...(total && { [total]: record[total] + 1 }),
   };
   if (tick.request === undefined)

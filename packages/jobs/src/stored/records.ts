@@ -355,7 +355,7 @@ export function encodeRequest(request: Omit<StoredRequest, 'id' | 'key'>): strin
 }
 
 /** The ticks that have started and are not finished. That of the schedule comes first. */
-export function openTicks(record: JobRecord): readonly Unfinished[] {
+export function unfinishedTicks(record: JobRecord): readonly Unfinished[] {
   const { tick, attempt, unfinished, alsoUnfinished = [] } = record;
   const stored = [...(unfinished ? [unfinished] : []), ...alsoUnfinished];
   const requested = stored.filter(({ request }) => request !== undefined);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasStaleSummary, jobStatus, openTicks, parseRecord } from '../../src/index.js';
+import { hasStaleSummary, jobStatus, unfinishedTicks, parseRecord } from '../../src/index.js';
 
 const TICK = '2026-01-31T03:00:00.000Z';
 const TICK_MS = Date.parse(TICK);
@@ -26,9 +26,9 @@ test('the fields that 0.2.0 only copied are out of date, and those of a later re
   const requested = open({ scheduledAtMs: 1_000, request: 9 });
   const copied = { alsoUnfinished: [requested], unrepaired: { ticks: 1 } };
   const old = read({ ...copied, written: WRITTEN });
-  expect([openTicks(old), hasStaleSummary(old)]).toEqual([[], true]);
+  expect([unfinishedTicks(old), hasStaleSummary(old)]).toEqual([[], true]);
   const current = read({ ...copied, written: { ...WRITTEN, outcomes: true } });
-  expect([openTicks(current), hasStaleSummary(current)]).toEqual([[requested], false]);
+  expect([unfinishedTicks(current), hasStaleSummary(current)]).toEqual([[requested], false]);
 });
 
 test('the orderly exits that 0.8.0 counted are not crashes', () => {
@@ -38,7 +38,7 @@ test('the orderly exits that 0.8.0 counted are not crashes', () => {
     unfinished: open({ exits: 3 }),
     alsoUnfinished: [open({ exits: 4, request: 9 })],
   });
-  expect(openTicks(record)).toEqual([open({ crashes: 1 }), open({ crashes: 0, request: 9 })]);
+  expect(unfinishedTicks(record)).toEqual([open({ crashes: 1 }), open({ crashes: 0, request: 9 })]);
 });
 
 test('a record that was saved with a byte order mark and CRLF is read', () => {

@@ -8,14 +8,14 @@ import {
   iso,
   type JobRecord,
   lastMsOf,
-  openTicks,
+  unfinishedTicks,
   readableTimeline,
   recordKey,
   type StoredRequest,
   ticksLeft,
   type When,
   withAllSchedules,
-  withOpenTicks,
+  withUnfinished,
   type Zones,
 } from '@raftd/jobs';
 import { invalidArgument } from '../../base/errors.js';
@@ -113,8 +113,8 @@ function mayHaveRun(request: StoredRequest, record: JobRecord, toMs: number): bo
 
 /** Keeps `running`, from which the next leader adds the interrupted attempt to the history. */
 function movedTo(toMs: number, record: JobRecord, canceled: readonly StoredRequest[]): JobRecord {
-  const open = openTicks(record).filter(
+  const open = unfinishedTicks(record).filter(
     ({ request }) => request !== undefined && !canceled.some(({ id }) => id === request),
   );
-  return { ...record, tick: iso(toMs), attempt: 0, ...withOpenTicks(open), waitsAfter: undefined };
+  return { ...record, tick: iso(toMs), attempt: 0, ...withUnfinished(open), waitsAfter: undefined };
 }

@@ -208,7 +208,7 @@ export class AttemptRecorder {
   /** The change to the record that follows from the verdict on an attempt. */
   #changeAfter(tick: Unfinished, verdict: Verdict, endedAtMs: number | undefined): Change {
     const { plan, store } = this.#context;
-    if (verdict.type === 'open') return { record: withRetryPending(store.record, verdict.tick) };
+    if (verdict.type === 'again') return { record: withRetryPending(store.record, verdict.tick) };
     if (verdict.type === 'skipped') return this.#requests.movePast(tick);
     const change = this.#requests.movePast(tick, verdict.type);
     if (verdict.type === 'failed') return change;

@@ -3,7 +3,7 @@ import {
   iso,
   type JobRequest,
   neverRanText,
-  openTicks,
+  unfinishedTicks,
   type StoredRequest,
   type Unfinished,
 } from '@raftd/jobs';
@@ -108,7 +108,7 @@ class JobLeader {
     const requests = this.#requests;
     await requests.refresh();
     const nowMs = Math.floor(await clock.now());
-    const open = openTicks(store.record);
+    const open = unfinishedTicks(store.record);
     for (const tickMs of this.#retries.keys())
       if (!open.some(({ scheduledAtMs }) => scheduledAtMs === tickMs)) this.#retries.delete(tickMs);
     if (await requests.tidy(nowMs)) return 'continue';
@@ -141,7 +141,7 @@ class JobLeader {
   #idle(nowMs: number): AfterStep {
     const { plan, clock, store } = this.#context;
     const { record } = store;
-    const times = openTicks(record).map((tick) => nowMs + this.#waitMs(tick));
+    const times = unfinishedTicks(record).map((tick) => nowMs + this.#waitMs(tick));
     if (record.attempt === 0 && typeof record.nextMs === 'number') times.push(record.nextMs);
     if (times.length > 0) return () => clock.sleep(Math.min(...times), this.#requests.changed);
     const ended = `the schedule '${plan.calendar.cron}' has no future run, so it has ended`;
@@ -265,7 +265,7 @@ class JobLeader {
     const atMs = this.#context.host.ports.clock.monotonicMs() + retryDelayMs(count - 1);
     this.#retries.set(scheduledAtMs, { count, atMs });
     if (request === undefined) return;
-    this.#fairness = { ...this.#fairness, failedRequestId: verdict.type === 'open' ? request : 0 };
+    this.#fairness = { ...this.#fairness, failedRequestId: verdict.type === 'again' ? request : 0 };
   }
 }
 

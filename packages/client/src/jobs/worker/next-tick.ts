@@ -8,7 +8,7 @@ import {
   type JobRecord,
   type JobRequest,
   type LeaderState,
-  openTicks,
+  unfinishedTicks,
   type StoredRequest,
   ticksLeft,
   type Unfinished,
@@ -43,7 +43,7 @@ export type Choice =
 export function chooseTick(situation: ScheduleSituation): Choice {
   const { record, requests, mayRetry, failedRequestId, prefersRequest } = situation;
   const ready = requests.filter(({ action, id }) => {
-    const open = openTickOf(record, id);
+    const open = unfinishedOf(record, id);
     return action !== 'skip' && (open === undefined || mayRetry(open));
   });
   const request = ready.find(({ id }) => id > failedRequestId) ?? ready[0];
@@ -53,20 +53,20 @@ export function chooseTick(situation: ScheduleSituation): Choice {
   // A due scheduled tick goes before a requested one that the schedule has yet to reach.
   const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
   if (scheduled.type !== 'idle' && (!prefersRequest || isAhead)) return scheduled;
-  const tick = openTickOf(record, request.id);
+  const tick = unfinishedOf(record, request.id);
   return tick === undefined ? { type: 'request', request, tickMs } : { type: 'retry', tick };
 }
 
 function choiceOfSchedule({ record, nowMs, mayRetry }: ScheduleSituation): Choice {
-  const tick = openTickOf(record, undefined);
+  const tick = unfinishedOf(record, undefined);
   if (tick !== undefined) return mayRetry(tick) ? { type: 'retry', tick } : { type: 'idle' };
   const { nextMs } = record;
   const isDue = typeof nextMs === 'number' && nextMs <= nowMs;
   return isDue ? { type: 'schedule', tickMs: nextMs } : { type: 'idle' };
 }
 
-function openTickOf(record: JobRecord, requestId: number | undefined): Unfinished | undefined {
-  return openTicks(record).find(({ request }) => request === requestId);
+function unfinishedOf(record: JobRecord, requestId: number | undefined): Unfinished | undefined {
+  return unfinishedTicks(record).find(({ request }) => request === requestId);
 }
 
 /** The state of a tick with no failures or crashes. `attempt` counts its earlier attempts. */
@@ -95,7 +95,7 @@ export function dueTicks(
   const tickMs = missed === 'all' ? nextMs : latest(nowMs);
   if (missed === 'skip' && nowMs - tickMs > lateMs) return { skipThroughMs: tickMs };
   // A request may have started the tick.
-  const started = openTicks(record).find(({ scheduledAtMs }) => scheduledAtMs === tickMs);
+  const started = unfinishedTicks(record).find(({ scheduledAtMs }) => scheduledAtMs === tickMs);
   const tick = newTick(tickMs, started?.attempt);
   return tickMs === nextMs ? { tick } : { tick, skipThroughMs: latest(tickMs - 1) };
 }
@@ -130,7 +130,7 @@ export function isSettled(
 ): boolean {
   const ending = endingOf(outcomes, tickMs);
   if (request === undefined) return ending !== undefined;
-  const open = openTicks(record).find(({ scheduledAtMs }) => scheduledAtMs === tickMs);
+  const open = unfinishedTicks(record).find(({ scheduledAtMs }) => scheduledAtMs === tickMs);
   // The schedule or another request is already working on this tick.
   if (open !== undefined && open.request !== request.id) return true;
   return ending === 'succeeded' && request.force !== true;

@@ -16,7 +16,7 @@ import {
   missingAround,
   missingText,
   NO_COUNTS,
-  openTicks,
+  unfinishedTicks,
   type Outcomes,
   outcomesKey,
   recentSchedules,
@@ -29,7 +29,7 @@ import {
   upToDate,
   withAllSchedules,
   withEntry,
-  withOpenTicks,
+  withUnfinished,
   withSchedule,
 } from '@raftd/jobs';
 import type { Leadership } from '../../elections/leadership.js';
@@ -138,7 +138,7 @@ export class JobStore {
     this.#hasOnlyTotals = stored !== undefined && isReset;
     // A record that was written by hand may have replaced one that has a history.
     const { nextId = (history[0]?.id ?? -1) + 1 } = record;
-    this.#record = { ...record, nextId, ...withOpenTicks(openTicks(record)) };
+    this.#record = { ...record, nextId, ...withUnfinished(unfinishedTicks(record)) };
     const timeline = this.timelineOf({ schedules: record.schedules ?? [{ cron, timezone }] });
     this.#outcomes = upToDate(outcomes, record, history, timeline);
     const { doneMs } = coveredStateOf(record);

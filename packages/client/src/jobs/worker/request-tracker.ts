@@ -1,14 +1,14 @@
 import {
   type Change,
   finished,
-  openTicks,
+  unfinishedTicks,
   requestPrefix,
   skipOf,
   skipState,
   type StoredRequest,
   ticksLeft,
   type Unfinished,
-  withOpenTicks,
+  withUnfinished,
 } from '@raftd/jobs';
 import { retryTransient } from '../../calls/recipe-host.js';
 import { notifySkipped, runStart, skippedRun } from './history-entries.js';
@@ -82,7 +82,7 @@ export class RequestTracker {
     const { store } = this.#context;
     const { record } = store;
     const requests = this.#read;
-    const open = openTicks(record);
+    const open = unfinishedTicks(record);
     const isWanted = ({ request, scheduledAtMs }: Unfinished): boolean =>
       request === undefined ||
       requests.some((it) => it.id === request && ticksLeft(record, it)[0] === scheduledAtMs);
@@ -91,7 +91,7 @@ export class RequestTracker {
       .map(({ key }) => key)
       .slice(0, BATCH_MAX);
     if (deleted.length > 0 || !open.every(isWanted)) {
-      await store.save({ record: withOpenTicks(open.filter(isWanted)), deleted });
+      await store.save({ record: withUnfinished(open.filter(isWanted)), deleted });
       return true;
     }
     for (const skip of requests)

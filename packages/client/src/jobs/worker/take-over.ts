@@ -6,7 +6,7 @@ import {
   iso,
   isSameSchedule,
   type JobRecord,
-  openTicks,
+  unfinishedTicks,
   OVERDUE_AFTER_MS,
   unrecordedOf,
   withRetryPending,
@@ -107,7 +107,7 @@ async function endOpenRun(successor: LeaderContext, update: Update): Promise<voi
   const ending = howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit });
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
   // The tick may no longer be open, as after `raftctl job advance`.
-  const open = openTicks(record).find(
+  const open = unfinishedTicks(record).find(
     (it) => it.scheduledAtMs === start.scheduledAtMs && it.attempt === start.attempt,
   );
   const ended = { type: 'stopped', error, ...ending } as const;
@@ -115,7 +115,7 @@ async function endOpenRun(successor: LeaderContext, update: Update): Promise<voi
   const run = { type: 'run', ...start, endedAtMs, result: 'interrupted', error } as const;
   update.entries.push({ ...run, ...verdict?.details });
   update.record = { ...record, running: undefined };
-  if (verdict?.type === 'open')
+  if (verdict?.type === 'again')
     update.record = { ...record, ...withRetryPending(record, verdict.tick) };
   if (open === undefined || verdict?.type !== 'failed') return;
   const { signal } = leadership;

@@ -15,7 +15,7 @@ export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'>, Pick<E
 /** `details` go into the attempt's history entry. An `open` tick gets another attempt. */
 export type Verdict = { readonly details: Partial<JobRun> } & (
   | { readonly type: 'completed' | 'failed' | 'skipped' }
-  | { readonly type: 'open'; readonly tick: Unfinished }
+  | { readonly type: 'again'; readonly tick: Unfinished }
 );
 
 /** Decides whether the tick is finished after this attempt, or gets another one. */
@@ -33,7 +33,7 @@ export function verdictOn(
     // The worker has survived this attempt, which ends a series of crashes.
     const open = { ...tick, failures: tick.failures + 1, crashes: 0 };
     if (open.failures > retries) return { type: 'failed', details };
-    return { type: 'open', tick: open, details: { ...details, willRetry: true } };
+    return { type: 'again', tick: open, details: { ...details, willRetry: true } };
   }
   const crashes = tick.crashes + Number(end.isCrash);
   if (end.isCrash && crashes >= maxCrashes) {
@@ -41,5 +41,5 @@ export function verdictOn(
     return { type: 'failed', details: { result: 'failed', error } };
   }
   const interruptions = (tick.interruptions ?? 0) + 1;
-  return { type: 'open', tick: { ...tick, crashes, interruptions }, details };
+  return { type: 'again', tick: { ...tick, crashes, interruptions }, details };
 }

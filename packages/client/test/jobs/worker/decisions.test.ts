@@ -116,7 +116,11 @@ test.each([
 describe('with one retry and maxCrashes: 2', () => {
   const error = 'no route';
   const tickWith = (counts) => ({ ...newTick(at(10), 1), ...counts });
-  const open = (counts, details = { error }) => ({ type: 'open', tick: tickWith(counts), details });
+  const open = (counts, details = { error }) => ({
+    type: 'again',
+    tick: tickWith(counts),
+    details,
+  });
   const skip = { user: 'ops', reason: 'done by hand' };
   const stopped = { error: 'the worker was stopped' };
   const crashed = { result: 'failed', error: expect.stringContaining('in 2 attempts in a row') };
