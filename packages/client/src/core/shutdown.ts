@@ -1,6 +1,7 @@
 import { Registry } from '@raftd/queues';
 import { clientClosed } from '../base/errors.js';
 import type { Cancel, Timers } from '../base/ports.js';
+import { noteStopCheck } from '../base/stop-checks.js';
 import { pause } from '../time/waiting.js';
 
 /** The state of `Client.shutdown()`: tells running work to stop, and waits until it has. */
@@ -19,6 +20,8 @@ export class Shutdown {
 
   /** Aborts with CLIENT_CLOSED when the shutdown starts. */
   get signal(): AbortSignal {
+    // The shutdown is stopping or refusing the caller's work, which a job around it may ignore.
+    if (this.#started.signal.aborted) noteStopCheck();
     return this.#started.signal;
   }
 
@@ -36,7 +39,7 @@ export class Shutdown {
     const remove = this.#running.add({ name });
     return () => {
       remove();
-      if (this.isIdle && this.signal.aborted) this.#idle.abort();
+      if (this.signal.aborted && this.isIdle) this.#idle.abort();
     };
   }
 

@@ -10,6 +10,7 @@ import { GRANT_VIEW } from '../keys/guards.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { currentHolder } from '../base/scopes.js';
+import { noteStopCheck } from '../base/stop-checks.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
 import { guardOf, type LeadershipGuard } from './leadership-guard.js';
@@ -218,12 +219,13 @@ export class Leadership {
 
 /** Returns the leadership or lock of the enclosing `run` body, if any. It may have been lost. */
 export function currentLeadership(): Leadership | undefined {
+  noteStopCheck();
   return currentHolder() as Leadership | undefined;
 }
 
 /** Returns the fencing token of the enclosing `run` body, if any. */
 export function currentToken(): FencingToken | undefined {
-  return currentLeadership()?.token;
+  return (currentHolder() as Leadership | undefined)?.token;
 }
 
 /**

@@ -76,9 +76,9 @@ export async function noteLateEnd(
   end: AttemptEnd,
   wasBlocked: boolean,
 ): Promise<void> {
-  const { type, tick, sawAbort } = await (end.abandoned ?? end);
-  const hasReturned = wasBlocked && type === 'succeeded' && !sawAbort;
-  const text = `${tick.idempotencyKey} returned too late to count as a success: ${BLOCKED_TEXT}`;
+  const late = await (end.abandoned ?? end);
+  const hasReturned = wasBlocked && late.hasReturned === true;
+  const text = `${late.tick.idempotencyKey} returned too late to count as a success: ${BLOCKED_TEXT}`;
   if (hasReturned) leader.plan.notify('warn', 'job_blocked', text);
   await writeNote(leader, run, hasReturned ? 'returned' : 'other');
 }

@@ -99,8 +99,8 @@ export interface Tick {
 }
 
 /**
- * The scheduled function. Returning marks the run as complete, so a job that stops early must
- * throw, for example with `signal.throwIfAborted()`.
+ * The scheduled function. The attempt has succeeded when it returns, unless it has used its signal
+ * or leadership and was told to stop. It may then have ended early, so the tick is repeated.
  */
 export type Job = (tick: Tick) => unknown;
 

@@ -3,6 +3,7 @@ import { isUnanswered } from '../../base/error-classes.js';
 import { howWorkEnds, isRequested, thrown } from '../../base/endings.js';
 import { RaftdError } from '../../base/errors.js';
 import type { Cancel } from '../../base/ports.js';
+import { noteChecksOf, stopChecksOf } from '../../base/stop-checks.js';
 import { type TracedOperation, tracedOutcome } from '../../telemetry/tracing.js';
 import { whenAborted } from '../../time/waiting.js';
 import { reportError } from '../../warnings/unhandled-errors.js';
@@ -24,8 +25,8 @@ export interface AttemptEnd {
   readonly type: 'succeeded' | 'failed' | 'timed-out' | 'skipped' | 'stopped' | 'busy';
   readonly error?: unknown;
   readonly tick: Tick;
-  /** Whether a job that returned had found its signal aborted, and so has stopped early. */
-  readonly sawAbort?: boolean;
+  /** Whether the job has returned, without having found `signal.aborted` set. */
+  readonly hasReturned?: boolean;
   /** Set if the job ignored its signal and is still running. Resolves with the job's own end. */
   readonly abandoned?: Promise<AttemptEnd>;
 }
@@ -42,6 +43,7 @@ export class Attempts {
     this.#context = context;
     const { signal } = context.leadership;
     whenAborted(signal, () => this.#controller?.abort(signal.reason));
+    if (context.plan.run.signal !== undefined) noteChecksOf(context.plan.run.signal);
   }
 
   /** Tells the running job, if there is one, to stop because an operator skipped its tick. */
@@ -83,8 +85,14 @@ export class Attempts {
       idempotencyKey,
       attempt,
       token: leadership.token,
-      leadership,
-      signal: controller.signal,
+      get leadership() {
+        stopChecksOf(leadership).count += 1;
+        return leadership;
+      },
+      get signal() {
+        stopChecksOf(leadership).count += 1;
+        return controller.signal;
+      },
     };
     const timeouts: Cancel[] = [];
     deployment.beginAttempt();
@@ -125,15 +133,22 @@ export class Attempts {
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
   async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
+    const { plan, leadership } = this.#context;
+    const { signal } = tick;
+    const checks = stopChecksOf(leadership);
     let sawAbort = false;
     const get = (): boolean => (sawAbort = true);
-    whenAborted(tick.signal, () => Object.defineProperty(tick.signal, 'aborted', { get }));
+    whenAborted(signal, () => Object.defineProperty(signal, 'aborted', { get }));
     try {
-      await this.#context.leadership.untilHeld();
-      tick.signal.throwIfAborted();
+      await leadership.untilHeld();
+      signal.throwIfAborted();
       onStart();
-      await this.#context.plan.job(tick);
-      return { type: 'succeeded', tick, sawAbort };
+      checks.count = 0;
+      await plan.job(tick);
+      const hasReturned = !sawAbort;
+      // Nothing shows who has used a signal, so any job that has taken it may have ended early.
+      if (checks.count === 0 || !signal.aborted) return { type: 'succeeded', tick, hasReturned };
+      return { ...this.#endAfter(signal.reason, tick), hasReturned };
     } catch (error) {
       return this.#endAfter(error, tick);
     }

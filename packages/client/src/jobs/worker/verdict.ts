@@ -12,7 +12,7 @@ export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'>, Pick<E
   readonly skip?: JobRequest | undefined;
 }
 
-/** `details` go into the attempt's history entry. An `open` tick gets another attempt. */
+/** `details` go into the attempt's history entry. After `again`, the tick gets another attempt. */
 export type Verdict = { readonly details: Partial<JobRun> } & (
   | { readonly type: 'completed' | 'failed' | 'skipped' }
   | { readonly type: 'again'; readonly tick: Unfinished }
