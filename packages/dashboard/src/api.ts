@@ -120,14 +120,10 @@ export interface JobDetail extends JobStatus {
   readonly history: readonly JobHistoryEntry[];
   /** Newest first. */
   readonly ticks: readonly JobTick[];
-  /** The oldest failed ticks, which may precede `ticks`. */
-  readonly failedTicksMs: readonly number[];
-  /** `failedTicksMs` in the format of `localTime`. */
-  readonly failedTicks: readonly string[];
-  /** The `raftctl` command lines that retry and skip the failed ticks. */
-  readonly failedCommands: readonly string[];
-  /** The commands that retry and skip the oldest missing date. */
-  readonly missingCommands: readonly string[];
+  /** The oldest open ticks, in the format of `localTime`. They may precede `ticks`. */
+  readonly openTicks: readonly string[];
+  /** The `raftctl` command lines that retry and skip the open ticks. */
+  readonly repairCommands: readonly string[];
   readonly requests: readonly {
     readonly id: number;
     readonly action: string;

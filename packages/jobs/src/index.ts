@@ -16,7 +16,7 @@ export {
   tickText,
   type Zones,
 } from './timing/local-time.js';
-export { isMissingTick, missingAround } from './timing/missing-dates.js';
+export { isMissingTick, missingAround, missingBetween } from './timing/missing-dates.js';
 export { type TimeInput, toSpan, toTimeMs, toWhen, type When } from './timing/time-input.js';
 export { readableTimeline, Timeline } from './timing/timeline.js';
 export {
@@ -30,12 +30,11 @@ export {
   coveredStateOf,
   encodeOutcomes,
   endingOf,
-  failedTicks,
   isTriggered,
   type Outcomes,
   parseOutcomes,
   rewound,
-  unrepairedOf,
+  unrepairedTicks,
   withEntry,
 } from './stored/outcomes.js';
 export {
@@ -85,22 +84,31 @@ export {
   withSchedule,
 } from './stored/schedule-list.js';
 export { jobCommand } from './operators/command-line.js';
+export { missingText, openTicks, repairCommands, repairText } from './operators/open-ticks.js';
 export {
   type JobTick,
   JobView,
   type StoredKeys,
   type TickOutcome,
   withCurrentSummary,
+  withSummary,
 } from './operators/job-view.js';
 export {
-  allFailed,
+  allOpen,
   backfillTicks,
   type Choice,
   type LeftOut,
+  nextOpenTicks,
   retryTick,
   skipTick,
 } from './operators/request-ticks.js';
-export { isDateSkipped, type LeaderState, skipOf, skipState } from './operators/skips.js';
+export {
+  isDateSkipped,
+  type LeaderState,
+  skipOf,
+  skipState,
+  whyPeriodIsTaken,
+} from './operators/skips.js';
 export {
   awaitsTakeOver,
   BLOCKED_WAIT_MS,
@@ -110,7 +118,6 @@ export {
   type JobState,
   jobStatus,
   type JobStatus,
-  missingText,
   nameTakenText,
   neverRanText,
   OVERDUE_AFTER_MS,

@@ -1,6 +1,9 @@
-// Generates changes of a nightly job's time and zone, flapping deployments and repairs in virtual
-// time. Judges the job as a team that bills by date would.
+// Generates deployments, outages, changes of a nightly job's time and zone, and repairs in virtual
+// time. Judges the job as a team that bills by date would: no date is billed twice, and a date that
+// is not billed is open, which means that the job is failing and one command bills all such dates.
 
+import { once } from 'node:events';
+import { nextTicks } from '@raftd/client';
 import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -36,42 +39,68 @@ const steps = fc.oneof(
   { weight: 5, arbitrary: step('pass', { hours: fc.integer({ min: 1, max: 50 }) }) },
   { weight: 3, arbitrary: step('deploy', { schedule: schedules, isOlder: fc.boolean() }) },
   { weight: 1, arbitrary: step('flap', { schedule: schedules, isOlder: fc.boolean() }) },
+  {
+    weight: 2,
+    arbitrary: step('outage', {
+      hours: fc.integer({ min: 1, max: 120 }),
+      next: fc.option(schedules),
+    }),
+  },
+  { weight: 1, arbitrary: step('interrupt', { next: fc.option(schedules) }) },
   { weight: 1, arbitrary: step('repair') },
   { weight: 1, arbitrary: step('fail') },
-  { weight: 2, arbitrary: step('catchUp', { by: fc.constantFrom('backfill', 'date', 'text') }) },
+  { weight: 2, arbitrary: step('catchUp', { by: fc.constantFrom('backfill', 'date', 'all') }) },
 );
 const plans = fc.record({
   seed: fc.nat(),
   start: fc.constantFrom(...STARTS),
   schedule: schedules,
+  missed: fc.constantFrom(undefined, undefined, 'all'),
   steps: fc.array(steps, { minLength: 10, maxLength: 16 }),
 });
+
+/** Whether a change of the clocks gives this date two ticks of one schedule. */
+function hasTwoTicks({ cron, timezone }, date) {
+  const ticks = nextTicks(cron, { timezone, from: Date.parse(date) - 2 * DAY });
+  return (
+    ticks.filter((it) => it.toLocaleDateString('sv', { timeZone: timezone }) === date).length > 1
+  );
+}
 
 class Team {
   readonly faults = new Set<string>();
   /** By tick, the date that its last attempt got, and whether that succeeded. */
   readonly calls = new Map<number, { date: string; ok: boolean }>();
-  readonly missing = new Set<string>();
-  #failsNext = false;
+  /** The ticks that were seen with these outcomes. */
+  readonly seen = { missing: new Set(), dropped: new Set(), skipped: new Set() };
+  /** The dates that the last release has run, which holds back no second tick. */
+  #ofOlder = new Set<string>();
+  #next: 'bills' | 'fails' | 'hangs' = 'bills';
   #worker;
-  #schedule;
+  /** All that were deployed. The last one is in force. */
+  #schedules = [];
+  #missed;
+  #firstDate;
 
   constructor(
     readonly cluster,
     readonly older,
   ) {}
 
-  async run({ schedule, steps }) {
+  async run({ schedule, missed, steps }) {
     this.client = (await connectAs(CURRENT, this.cluster)).client;
     this.job = this.client.job('billing');
+    this.#missed = missed;
     await this.deploy({ schedule });
     for (const next of [{ type: 'pass', hours: 30 }, ...steps, { type: 'pass', hours: 75 }]) {
       await this[next.type](next);
       await this.check();
     }
-    await this.catchUp({ by: 'date' });
+    await this.catchUp({ by: 'all' });
     for (const date of this.#dates())
       if (!this.#isBilled(date)) this.faults.add(`a date cannot be billed: ${date}`);
+    const { problem } = await this.job.show();
+    if (problem && this.#ofOlder.size === 0) this.faults.add(`a billed job is failing: ${problem}`);
   }
 
   #isBilled(date) {
@@ -80,22 +109,27 @@ class Team {
 
   /** From the first date that the job got, to the last one that is over in every zone. */
   #dates() {
-    const [first] = this.calls.values();
     const dates = [];
-    for (let ms = Date.parse(first.date); ms < this.cluster.date - 3 * DAY; ms += DAY)
+    for (let ms = Date.parse(this.#firstDate); ms < this.cluster.date - 3 * DAY; ms += DAY)
       dates.push(new Date(ms).toISOString().slice(0, 10));
     return dates;
   }
 
-  #bill({ scheduledAt, date, cause }) {
+  #bill(tick, isOlder) {
+    const { scheduledAt, date } = tick;
+    this.#firstDate ??= date;
+    if (isOlder) this.#ofOlder.add(date);
     const before = this.calls.get(+scheduledAt);
-    const isRepeat = before ? before.ok : cause !== 'schedule' && this.#isBilled(date);
-    if (isRepeat) this.faults.add(`a billed date runs again: ${date}`);
+    const isSecond = [...this.calls].some(([ms, it]) => it.date === date && ms !== +scheduledAt);
+    const isMeant = this.#ofOlder.has(date) || this.#schedules.some((it) => hasTwoTicks(it, date));
+    if (before?.ok || (isSecond && !isMeant)) this.faults.add(`a date runs twice: ${date}`);
     if (before && before.date !== date) this.faults.add(`a tick changes its date: ${date}`);
-    this.calls.set(+scheduledAt, { date, ok: !this.#failsNext });
-    if (!this.#failsNext) return;
-    this.#failsNext = false;
-    throw new Error('declined');
+    const next = this.#next;
+    this.#next = 'bills';
+    this.calls.set(+scheduledAt, { date, ok: next === 'bills' });
+    if (next === 'fails') throw new Error('declined');
+    // It returns when it is stopped, without an error and without having billed.
+    return next === 'hangs' ? once(tick.signal, 'abort') : undefined;
   }
 
   #ticks() {
@@ -109,17 +143,20 @@ class Team {
       if (listed?.date !== date || listed.outcome !== (ok ? 'succeeded' : 'failed'))
         this.faults.add(`an outcome is erased by ${this.lastChange}: ${date}`);
     }
-    for (const { date, outcome } of ticks) {
-      if (outcome === 'missing') this.missing.add(date);
+    for (const { date, outcome, scheduledAtMs } of ticks) {
+      this.seen[outcome]?.add(scheduledAtMs);
       if (outcome === 'missing' && this.#isBilled(date))
         this.faults.add(`a billed date is shown as missing: ${date}`);
     }
-    for (const date of this.#dates())
-      if (
-        !this.#isBilled(date) &&
-        !ticks.some((it) => it.date === date && it.outcome !== 'succeeded')
-      )
-        this.faults.add(`a date is lost silently: ${date}`);
+    const unbilled = this.#dates().filter((date) => !this.#isBilled(date));
+    if (unbilled.length === 0) return;
+    const [{ state, problem }] = (await this.client.listJobs()).jobs;
+    if (state !== 'failing' || !problem.includes('raftctl job retry billing'))
+      this.faults.add(`the state hides the date ${unbilled[0]}`);
+    const { ticksMs = [] } = await this.job.retry({ allFailed: true, dryRun: true }).catch(Object);
+    const open = ticks.filter(({ scheduledAtMs }) => ticksMs.includes(scheduledAtMs));
+    for (const date of unbilled)
+      if (!open.some((it) => it.date === date)) this.faults.add(`a date is not open: ${date}`);
   }
 
   async #stop() {
@@ -132,11 +169,14 @@ class Team {
     const { client, onJump } = await connectAs(library, this.cluster);
     const end = new AbortController();
     const quiet = { onError: () => undefined, onNotice: () => undefined };
-    const options = { ...schedule, missed: 'all', ttlMs: 600_000, signal: end.signal, ...quiet };
-    const done = client.schedule('billing', options, (tick) => this.#bill(tick));
+    // By default, the last release gives up the ticks that it drops.
+    const isOlder = library !== CURRENT;
+    const missed = isOlder ? 'all' : this.#missed;
+    const options = { ...schedule, missed, ttlMs: 600_000, signal: end.signal, ...quiet };
+    const done = client.schedule('billing', options, (tick) => this.#bill(tick, isOlder));
     const stop = () => (end.abort(), done.then(() => client.close()));
     this.#worker = { onJump, stop };
-    this.#schedule = schedule;
+    this.#schedules.push(schedule);
     await this.cluster.advance(300);
   }
 
@@ -149,7 +189,7 @@ class Team {
 
   async flap({ schedule, isOlder }) {
     this.lastChange = 'a deployment';
-    const former = this.#schedule;
+    const former = this.#schedules.at(-1);
     for (let move = 0; move < 5; move += 1) {
       const isNew = move % 2 === 0;
       await this.#start(isOlder && !isNew ? this.older : CURRENT, isNew ? schedule : former);
@@ -162,11 +202,25 @@ class Team {
     this.lastChange = 'a repair';
     await this.#stop();
     await this.client.put('schedule/billing', JSON.stringify({ tick: this.cluster.date }));
-    await this.#start(CURRENT, this.#schedule);
+    await this.#start(CURRENT, this.#schedules.at(-1));
   }
 
   fail() {
-    this.#failsNext = true;
+    this.#next = 'fails';
+  }
+
+  /** The job has no worker for a while. The next one may bring another schedule. */
+  async outage({ hours, next }) {
+    await this.#stop();
+    await this.cluster.jump(hours * HOUR);
+    await this.deploy({ schedule: next ?? this.#schedules.at(-1) });
+  }
+
+  /** A deployment stops a run. */
+  async interrupt({ next }) {
+    this.#next = 'hangs';
+    while (this.#next === 'hangs') await this.pass({ hours: 12 });
+    await this.deploy({ schedule: next ?? this.#schedules.at(-1) });
   }
 
   async pass({ hours }) {
@@ -177,20 +231,19 @@ class Team {
 
   /** Runs what the list shows as not billed, by the means that the list offers. */
   async catchUp({ by }) {
-    this.#failsNext = false;
+    this.#next = 'bills';
     const ticks = await this.#ticks();
     const [firstMs] = this.calls.keys();
-    const open = ticks.filter((it) => it.outcome !== 'succeeded' && it.scheduledAtMs >= firstMs);
-    if (by === 'backfill') {
-      await this.job.backfill({ from: firstMs }).catch((error) => {
-        if (!/only succeeded/.test(error.message))
-          this.faults.add(`a backfill is refused: ${error}`);
-      });
-    } else {
-      for (const { date, localTime } of open) {
-        const isOnly = open.filter((it) => it.date === date).length === 1;
-        await this.job.retry({ tick: by === 'date' && isOnly ? date : localTime });
-      }
+    const refused = (error) => {
+      if (!/only succeeded|no failed run|already has the tick/.test(error.message))
+        this.faults.add(`a request is refused: ${error}`);
+    };
+    if (by === 'backfill') await this.job.backfill({ from: firstMs }).catch(refused);
+    if (by === 'all') await this.job.retry({ allFailed: true }).catch(refused);
+    const open = ticks.filter((it) => ['failed', 'dropped', 'missing'].includes(it.outcome));
+    for (const { date, localTime } of by === 'date' ? open : []) {
+      const isOnly = open.filter((it) => it.date === date).length === 1;
+      await this.job.retry({ tick: isOnly ? date : localTime }).catch(refused);
     }
     await this.cluster.advance(2_000);
   }
@@ -205,17 +258,17 @@ function tryPlan(plan, older) {
   });
 }
 
-test('every date is billed once, or is visibly not billed and can be run', {
+test('every date is billed once, or is open', {
   timeout: BUILD_MS + RUNS * 60_000,
 }, async (context) => {
   const older = await releasedLibrary(context);
-  let missing = 0;
+  const seen = { missing: 0, dropped: 0, skipped: 0 };
   const property = fc.asyncProperty(plans, async (plan) => {
     const team = await tryPlan(plan, older);
-    missing += team.missing.size;
+    for (const outcome of Object.keys(seen)) seen[outcome] += team.seen[outcome].size;
     expect([...team.faults]).toEqual([]);
   });
   await fc.assert(property, { numRuns: RUNS, endOnFailure: true });
-  console.info({ plans: RUNS, missing });
-  expect(missing).toBeGreaterThan(RUNS / 5);
+  console.info({ plans: RUNS, ...seen });
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(RUNS / 5);
 });

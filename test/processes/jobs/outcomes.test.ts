@@ -22,7 +22,7 @@ const step = (type, fields = {}) => fc.record({ type: fc.constant(type), ...fiel
 const deployment = (...versions) =>
   step('deploy', {
     version: fc.constantFrom(...versions),
-    missed: fc.constantFrom('latest', 'all'),
+    missed: fc.constantFrom(undefined, 'latest', 'all'),
     retries: fc.constantFrom(0, Infinity),
     isKilled: fc.boolean(),
   });

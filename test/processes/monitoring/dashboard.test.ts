@@ -178,7 +178,7 @@ async function tour(context, width: number, colorScheme: 'light' | 'dark') {
   expect(await page.locator('main img').count()).toBe(0);
   await see('nightly', 'BST, which is read as Asia/Dhaka');
   await see('nightly', '03:00:00 GMT+6');
-  await see('Ticks', /To retry or skip: \S+T03:00:00\+06:00/);
+  await see('Ticks', /Open, to retry or skip: \S+T03:00:00\+06:00/);
   await review(page, 'job');
   expect(errors).toEqual([]);
 }
@@ -304,7 +304,7 @@ test('the calendar shows a date without a tick, until it is run', async (context
   const options = { ...early, missed: 'all', onNotice: () => undefined };
   client.schedule('billing', options, () => undefined).catch(() => undefined);
   await page.goto(`http://${cluster.address('n1')}/#job=billing`);
-  await see('Ticks', `To retry or skip: ${date}`);
+  await see('Ticks', `Open, to retry or skip: ${date}`);
   await page.locator('.calendar .owed').first().waitFor({ state: 'detached' });
   for (const width of [1_440, 375]) {
     await page.setViewportSize({ width, height: 860 });

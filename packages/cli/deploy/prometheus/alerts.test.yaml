@@ -272,11 +272,7 @@ tests:
       - { series: 'raftd_ready{job="raftd",instance="b"}', values: 0x40 }
       - { series: 'raftd_job_failing{job="raftd",instance="a",name="billing"}', values: 0x20 1x20 }
       - { series: 'raftd_job_failing{job="raftd",instance="b",name="billing"}', values: 1x40 }
-      - {
-          series: 'raftd_job_missing_dates{job="raftd",instance="a",name="rent"}',
-          values: 0x20 2x20,
-        }
-      - { series: 'raftd_job_missing_dates{job="raftd",instance="b",name="rent"}', values: 1x40 }
+      - { series: 'raftd_job_failing{job="raftd",instance="a",name="it''s"}', values: 0x20 1x20 }
       - {
           series: 'raftd_job_overdue_seconds{job="raftd",instance="a",name="billing"}',
           values: 0x20 60+60x20,
@@ -297,20 +293,18 @@ tests:
       - { alertname: RaftdJobFailed, eval_time: 20m, exp_alerts: [] }
       - { alertname: RaftdJobOverdue, eval_time: 20m, exp_alerts: [] }
       - { alertname: RaftdJobWithoutWorker, eval_time: 20m, exp_alerts: [] }
-      - { alertname: RaftdJobDateMissing, eval_time: 20m, exp_alerts: [] }
-      - alertname: RaftdJobDateMissing
-        eval_time: 40m
-        exp_alerts:
-          - exp_labels: { severity: warning, job: raftd, name: rent }
-            exp_annotations:
-              summary: rent has a date without a tick.
-              runbook_url: docs/runbook.md#raftdjobdatemissing
       - alertname: RaftdJobFailed
         eval_time: 40m
         exp_alerts:
           - exp_labels: { severity: warning, job: raftd, name: billing }
             exp_annotations:
-              summary: billing has a failed tick.
+              summary: billing has a tick that has failed or did not run.
+              description: Run raftctl job retry --all-failed -- 'billing', or use skip in place of retry to give the open ticks up.
+              runbook_url: docs/runbook.md#raftdjobfailed
+          - exp_labels: { severity: warning, job: raftd, name: it's }
+            exp_annotations:
+              summary: it's has a tick that has failed or did not run.
+              description: Run raftctl job retry --all-failed -- 'it'\''s', or use skip in place of retry to give the open ticks up.
               runbook_url: docs/runbook.md#raftdjobfailed
       - alertname: RaftdJobOverdue
         eval_time: 40m

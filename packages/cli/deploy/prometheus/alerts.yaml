@@ -147,14 +147,12 @@ groups:
         expr: max by (job, name) (raftd_job_failing == 1 and on (job, instance) raftd_ready == 1)
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.name }} has a failed tick."
+          summary: "{{ $labels.name }} has a tick that has failed or did not run."
+          description: >-
+            Run raftctl job retry --all-failed --
+            '{{ reReplaceAll "'" "'\\''" $labels.name }}', or use skip in place of retry to give the
+            open ticks up.
           runbook_url: docs/runbook.md#raftdjobfailed
-      - alert: RaftdJobDateMissing
-        expr: max by (job, name) (raftd_job_missing_dates > 0 and on (job, instance) raftd_ready == 1)
-        labels: { severity: warning }
-        annotations:
-          summary: "{{ $labels.name }} has a date without a tick."
-          runbook_url: docs/runbook.md#raftdjobdatemissing
       # A node that is behind has not seen the latest runs, so the lowest value counts.
       - alert: RaftdJobOverdue
         expr: min by (job, name) (raftd_job_overdue_seconds) > 30 unless min by (job, name) (raftd_job_paused) == 1

@@ -8,6 +8,7 @@ import { Card, type Tone } from './parts.js';
 const OUTCOMES: Readonly<Record<JobTick['outcome'], readonly [Tone, mark: string]>> = {
   succeeded: ['good', '✓'],
   failed: ['bad', '✕'],
+  dropped: ['bad', '↓'],
   running: ['accent', '▸'],
   owed: ['warn', '!'],
   skipped: ['warn', '–'],
@@ -17,7 +18,7 @@ const OUTCOMES: Readonly<Record<JobTick['outcome'], readonly [Tone, mark: string
 
 /** A calendar of the latest ticks: a row for each month, or each day if a day has several. */
 export function TickCalendar({ job }: { job: JobDetail }): VNode {
-  const { ticks, failedTicks, unrepaired } = job;
+  const { ticks, openTicks, unrepaired } = job;
   const scheduled = ticks.filter((it) => !it.triggered);
   const dates = new Set(scheduled.map(({ date }) => date));
   // A change of the schedule can give one date of a daily job two ticks.
@@ -31,8 +32,7 @@ export function TickCalendar({ job }: { job: JobDetail }): VNode {
     const row = (isDaily ? month : dateOf)(Date.parse(tick.date));
     rows.set(row, [...(rows.get(row) ?? []), tick]);
   }
-  const missing = ticks.flatMap(({ outcome, date }) => (outcome === 'missing' ? date : []));
-  const older = unrepaired - failedTicks.length;
+  const older = unrepaired - openTicks.length;
   return (
     <Card title="Ticks" tools={<small>Times in {zoneClock(job.timezone).zone}</small>}>
       {ticks.length === 0 && <p class="empty">No tick has been due yet.</p>}
@@ -61,20 +61,13 @@ export function TickCalendar({ job }: { job: JobDetail }): VNode {
         </div>
       ))}
       <Legend ticks={ticks} />
-      {missing.length > 0 && (
-        <p class="notice warn">
-          No tick, because the schedule or the clocks changed. To retry or skip:{' '}
-          {missing.toReversed().join(' ')}
-        </p>
-      )}
-      <Commands lines={job.missingCommands} />
-      {failedTicks.length > 0 && (
+      {openTicks.length > 0 && (
         <p class="notice bad">
-          To retry or skip: {failedTicks.join(' ')}
+          Open, to retry or skip: {openTicks.join(' ')}
           {older > 0 && ` and ${count(older)} more`}
         </p>
       )}
-      <Commands lines={job.failedCommands} />
+      <Commands lines={job.repairCommands} />
     </Card>
   );
 }

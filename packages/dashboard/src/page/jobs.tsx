@@ -14,7 +14,7 @@ const NOTES = {
   'unrecorded-runs': 'unrecorded',
 };
 
-const TONES: Readonly<Record<JobStatus['state'] | JobRun['result'], Tone>> = {
+const TONES: Readonly<Record<JobStatus['state'] | JobRun['result'] | 'dropped', Tone>> = {
   'no-worker': 'bad',
   failing: 'bad',
   stuck: 'bad',
@@ -28,6 +28,7 @@ const TONES: Readonly<Record<JobStatus['state'] | JobRun['result'], Tone>> = {
   'timed-out': 'bad',
   interrupted: 'warn',
   skipped: 'plain',
+  dropped: 'bad',
 };
 
 function badge(word: keyof typeof TONES | undefined): VNode | undefined {
@@ -62,14 +63,14 @@ function strip({ recent, timezone }: JobRow): VNode | undefined {
 }
 
 const JOBS: Columns<JobRow> = {
-  Job: ({ name, description, state, warning, missingDates }) => (
+  Job: ({ name, description, state, warning, unrepaired }) => (
     <>
       <a href={link('job', name)}>{name}</a>
       <small class="line">{description ?? 'Schedule not stored yet'}</small>
       {warning && (
         <Badge tone="warn">{state === 'finished' ? 'see warning' : 'ambiguous zone'}</Badge>
       )}
-      {missingDates.length > 0 && <Badge tone="warn">missing date</Badge>}
+      {unrepaired > 0 && <Badge tone="warn">{count(unrepaired)} open</Badge>}
     </>
   ),
   State: ({ state }) => badge(state),
@@ -109,11 +110,11 @@ export function JobProblems({ page: { rows, total = 0 } }: { page: JobPage }): V
   return (
     <Card title="Jobs that need attention" tools={all}>
       <ul class="runs">
-        {rows.slice(0, PROBLEMS_SHOWN).map(({ name, state, problem, missingDates }) => (
+        {rows.slice(0, PROBLEMS_SHOWN).map(({ name, state, problem }) => (
           <li key={name}>
             <span>{badge(state)}</span>
             <a href={link('job', name)}>{name}</a>
-            <p class="detail muted">{problem ?? `no tick on ${missingDates.join(', ')}`}</p>
+            <p class="detail muted">{problem}</p>
           </li>
         ))}
       </ul>
@@ -213,7 +214,7 @@ function Entry({ entry, zone }: { entry: JobHistoryEntry; zone: string | undefin
   );
   return (
     <li>
-      <span>{badge(result)}</span>
+      <span>{badge(entry.isOpen ? 'dropped' : result)}</span>
       <p>
         <b>
           {skippedFromMs !== undefined && `${time(skippedFromMs)} to `}

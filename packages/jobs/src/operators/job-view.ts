@@ -21,11 +21,13 @@ import { mayBeSameTick, readableTimeline, type Timeline } from '../timing/timeli
 /**
  * `owed`: the tick is due or requested, or waits for its next attempt. `unknown`: it is older than
  * the stored outcomes, or its worker did not record how it ended. `missing`: a
- * change of the schedule or the clocks left this date without a tick.
+ * change of the schedule or the clocks left this date without a tick. `dropped`: it was the only
+ * tick of its date, and had not started when a later one was due.
  */
 export type TickOutcome =
   | 'succeeded'
   | 'failed'
+  | 'dropped'
   | 'skipped'
   | 'running'
   | 'owed'
@@ -47,7 +49,7 @@ export interface JobTick {
 /** A job's keys, parsed. */
 export interface StoredKeys {
   readonly record: JobRecord;
-  /** Which ticks succeeded, failed or were skipped, if that is stored. */
+  /** How the ticks have ended, if that is stored. */
   readonly outcomes: Outcomes | undefined;
   /** All of the job's schedules, of which the record lists the latest. */
   readonly schedules?: readonly StoredSchedule[] | undefined;
@@ -68,13 +70,18 @@ function currentOutcomes(keys: Omit<StoredKeys, 'requests'>, timeline: Timeline)
   return upToDate(keys.outcomes, keys.record, keys.history, { after });
 }
 
+/** The record, with the open ticks that follow from these outcomes. */
+export function withSummary(record: JobRecord, outcomes: Outcomes): JobRecord {
+  const { clearedMs = -1 } = record;
+  const open = record.missingMs?.filter((ms) => ms > clearedMs && !endingOf(outcomes, ms));
+  const missingMs = open?.length ? open : undefined;
+  return { ...record, unrepaired: unrepairedOf(outcomes, clearedMs), missingMs };
+}
+
 /** The record, with a summary that includes the outcomes that are not stored. */
 export function withCurrentSummary(keys: Omit<StoredKeys, 'requests'>): JobRecord {
   const timeline = readableTimeline(withAllSchedules(keys.record, keys.schedules));
-  return {
-    ...keys.record,
-    unrepaired: unrepairedOf(currentOutcomes(keys, timeline), keys.record.clearedMs),
-  };
+  return withSummary(keys.record, currentOutcomes(keys, timeline));
 }
 
 /** A job at one moment. */
@@ -82,7 +89,6 @@ export class JobView {
   readonly record: JobRecord;
   readonly history: readonly JobHistoryEntry[];
   readonly timeline: Timeline;
-  /** Which ticks succeeded, failed or were skipped. */
   readonly outcomes: Outcomes;
   /** The requests that have ticks left, with only those ticks. */
   readonly requests: readonly JobRequest[];
@@ -98,10 +104,11 @@ export class JobView {
     this.name = name;
     this.election = election;
     this.nowMs = nowMs;
-    this.record = record;
     this.history = history;
     this.timeline = readableTimeline(record);
     this.outcomes = currentOutcomes(keys, this.timeline);
+    // A job that has never had a summary stays as healthy as its lists show it.
+    this.record = record.unrepaired ? withSummary(record, this.outcomes) : record;
     // Show a skip at its moved tick (see `targetsOf`), except on a node, which limits its searches.
     const showsMoves = keys.searchesMax === undefined;
     const ticksOf = (it: StoredRequest): readonly number[] =>
@@ -125,7 +132,7 @@ export class JobView {
   /** The time under which a worker with other zone data has stored this tick, or else `tickMs`. */
   asStored(tickMs: number): number {
     const range = rangeOf(this.outcomes, tickMs);
-    if (range !== undefined && range.failed === 0) return tickMs;
+    if (range !== undefined && range.open === 0) return tickMs;
     // Only the ends of a range are stored.
     const ranges = range === undefined ? this.outcomes.scheduled : [range];
     const stored = [...this.#pending, ...ranges.flatMap(({ fromMs, toMs }) => [fromMs, toMs])];
@@ -134,7 +141,7 @@ export class JobView {
     return stored.find(isSame) ?? tickMs;
   }
 
-  /** Whether the tick succeeded, failed or was skipped. Undefined if it has no stored outcome. */
+  /** How the tick has ended. Undefined if it has no stored outcome. */
   endingOf(tickMs: number): Ending | undefined {
     return endingOf(this.outcomes, tickMs);
   }
@@ -168,10 +175,7 @@ export class JobView {
   }
 
   status(): JobStatus {
-    const { name, record, outcomes, election, nowMs, requests } = this;
-    const unrepaired = record.unrepaired && unrepairedOf(outcomes, record.clearedMs);
-    const missingMs = record.missingMs?.slice(-5).filter((ms) => this.outcomeOf(ms) === 'missing');
-    return jobStatus(name, { ...record, unrepaired, missingMs }, election, nowMs, requests);
+    return jobStatus(this.name, this.record, this.election, this.nowMs, this.requests);
   }
 
   /**

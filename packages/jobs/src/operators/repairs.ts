@@ -6,6 +6,7 @@ import { missingPeriodAt } from '../timing/missing-dates.js';
 import { isTriggered } from '../stored/outcomes.js';
 import { unfinishedTicks } from '../stored/records.js';
 import type { JobView } from './job-view.js';
+import { whyPeriodIsTaken } from './skips.js';
 
 /** Whether the tick has run or is going to. A failed tick counts, because it can be retried. */
 const hasRunOrWill = (view: JobView, tickMs: number): boolean =>
@@ -19,10 +20,14 @@ function addedTicks(view: JobView): readonly number[] {
   ].filter((ms) => isTriggered(ms) && hasRunOrWill(view, ms));
 }
 
-/** Why the tick needs `force`, if it would be the second added run in a missing period. */
+const FORCE_TEXT = 'retry it with the option force (--force in raftctl)';
+
+/** Why the tick needs `force`, if it would be the second run of its period. */
 export function whyRepeated(view: JobView, tickMs: number): string | undefined {
-  if (!isTriggered(tickMs) || hasRunOrWill(view, tickMs)) return undefined;
   const { timeline } = view;
+  const taken = view.endingOf(tickMs) !== 'succeeded' && whyPeriodIsTaken(view, tickMs);
+  if (taken) return `${timeline.text(tickMs)} is not run: ${taken}; to run both, ${FORCE_TEXT}`;
+  if (!isTriggered(tickMs) || hasRunOrWill(view, tickMs)) return undefined;
   const period = missingPeriodAt(timeline, tickMs);
   const otherMs =
     period && addedTicks(view).find((ms) => period.has(dayOf(timeline.schedules, ms)));
@@ -32,7 +37,7 @@ export function whyRepeated(view: JobView, tickMs: number): string | undefined {
   return (
     `${timeline.text(tickMs)} may repeat the tick ${timeline.text(otherMs)} ` +
     `(${view.outcomeOf(otherMs)}) of the same period, so it is not run; ` +
-    `${skip}retry it with the option force (--force in raftctl)`
+    `${skip}${FORCE_TEXT}`
   );
 }
 

@@ -4,10 +4,12 @@
 import { invalidArgument, limitExceeded } from '@raftd/protocol';
 import { dateText, dateTickOf, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { missingBetween } from '../timing/missing-dates.js';
-import { failedTicks, rangeOf, unrepairedOf } from '../stored/outcomes.js';
-import { unfinishedTicks, recordKey } from '../stored/records.js';
+import { isOpen } from '../stored/outcome-ranges.js';
+import { rangeOf, unrepairedOf, unrepairedTicks } from '../stored/outcomes.js';
+import { openSummary, openTicks } from './open-ticks.js';
+import { type JobRequest, recordKey, unfinishedTicks } from '../stored/records.js';
 import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
-import type { JobView } from './job-view.js';
+import { type JobView, withSummary } from './job-view.js';
 import { toSpan, type When } from '../timing/time-input.js';
 import { Timeline } from '../timing/timeline.js';
 
@@ -16,6 +18,8 @@ export interface Choice {
   readonly ticksMs: readonly number[];
   /** See `StoredRequest.needsOutcomes`. */
   readonly needsOutcomes?: boolean;
+  /** See `JobRequest.openThroughMs`. */
+  readonly openThroughMs?: number | undefined;
   /** Those of `ticksMs` whose outcome is unknown, so that they may have run before. */
   readonly unknownMs?: readonly number[];
   readonly leftOut?: readonly LeftOut[];
@@ -42,7 +46,7 @@ function timelineOf({ name, record }: JobView): Timeline {
 function hasEnded(view: JobView, tickMs: number): boolean {
   const range = rangeOf(view.outcomes, tickMs);
   if (range === undefined) return false;
-  const isEnd = range.fromMs === tickMs || (range.failed > 0 && range.toMs === tickMs);
+  const isEnd = range.fromMs === tickMs || (range.open > 0 && range.toMs === tickMs);
   return (
     isEnd || view.timeline.has(range.toMs === tickMs ? view.timeline.inOwnZoneData(tickMs) : tickMs)
   );
@@ -67,7 +71,7 @@ function tickAt(view: JobView, when: When, isRetry = false): number {
   if (first === undefined && view.outcomeOf(dateTick) !== 'unknown') return dateTick;
   const { fromMs = 0, toMs = 0 } = toSpan(schedules, when, when);
   const scheduled = outcomes.scheduled.filter((it) => it.toMs >= fromMs && it.fromMs <= toMs);
-  const open = [...failedTicks({ ...outcomes, scheduled }, timeline), ...started];
+  const open = [...unrepairedTicks({ ...outcomes, scheduled }, timeline), ...started];
   const unfinished = [
     ...new Set(open.filter((ms) => dayOf(schedules, timeline.inOwnZoneData(ms)) === when.day)),
   ];
@@ -103,83 +107,102 @@ function lastSkipped({ outcomes, timeline }: JobView, fromMs: number, toMs: numb
   return [];
 }
 
-/** The missing dates that no request covers, in words. Empty if there are none. */
-function missingDates(view: JobView): string {
-  const { missingMs = [] } = view.record;
-  const open = missingMs.filter(
-    (ms) => view.outcomeOf(ms) === 'missing' && !view.isToBeSkipped(ms),
-  );
-  const dates = open.map((ms) => view.timeline.text(ms)).join(', ');
-  return dates && `the missing ${open.length === 1 ? 'date' : 'dates'} ${dates}`;
-}
-
-/** A warning about the failed ticks and missing dates that remain if only `chosenMs` is taken. */
-function failuresLeft(view: JobView, action: 'retry' | 'skip', chosenMs: number): string | false {
-  const { ticks, lastMs = 0 } = unrepairedOf(view.outcomes, view.record.clearedMs);
+/** A warning about the open ticks that remain if only `chosenMs` is taken. */
+function openTicksLeft(view: JobView, action: 'retry' | 'skip', chosenMs: number): string | false {
+  const { ticks, lastMs = 0 } = openSummary(view.record, view.nowMs);
   const taken = new Set([chosenMs, ...view.requests.flatMap(({ ticksMs }) => ticksMs)]);
-  const left = ticks - [...taken].filter((ms) => view.endingOf(ms) === 'failed').length;
-  const missing = missingDates(view);
-  if (left <= 0 && missing === '') return false;
+  const isCounted = (ms: number): boolean =>
+    isOpen(view.endingOf(ms)) || view.record.missingMs?.includes(ms) === true;
+  const left = ticks - [...taken].filter(isCounted).length;
+  if (left <= 0) return false;
   const [chosen, last] = [chosenMs, lastMs].map((ms) => view.timeline.text(ms));
-  const failed = left === 1 ? 'the failed tick' : `the ${left} failed ticks`;
+  const open = left === 1 ? 'the open tick' : `the ${left} open ticks`;
   const latest = taken.has(lastMs) ? 'before it' : left === 1 ? last : `up to ${last}`;
   const skipped = view.isPending(chosenMs) ? 'the current' : 'the next';
-  const which = action === 'retry' ? 'the last failed' : skipped;
+  const which = action === 'retry' ? 'the last open' : skipped;
   return (
     `no tick was named, so this is a ${action} of ${which} tick, ${chosen}, and not of ` +
-    `${left > 0 ? `${failed} ${latest}` : missing}; name a tick or its date to choose another`
+    `${open} ${latest}; name a tick or its date to choose another`
   );
 }
 
-function noFailure(view: JobView, action: 'retry' | 'skip'): Error {
-  const { name, outcomes } = view;
-  const missing = missingDates(view);
-  const hint = missing && `; to ${action} ${missing}, name it`;
-  const waiting = ': each of its failed ticks is already waiting to run or to be skipped';
+function noOpenTick(view: JobView, action: 'retry' | 'skip'): Error {
+  const waiting = ': each of its open ticks is already waiting to run or to be skipped';
   const cleared =
-    unrepairedOf(outcomes).ticks > 0
+    unrepairedOf(view.outcomes).ticks > 0
       ? `: clearOnSuccess has cleared its failed ticks; name one to ${action} it`
       : '';
-  const why = unrepairedOf(outcomes, view.record.clearedMs).ticks > 0 ? waiting : cleared;
-  return invalidArgument('job', `'${name}' has no failed run to ${action}${why}${hint}`);
+  const why = openSummary(view.record, view.nowMs).ticks > 0 ? waiting : cleared;
+  return invalidArgument('job', `'${view.name}' has no failed run to ${action}${why}`);
 }
 
-/** The oldest failed ticks that are not cleared, and not waiting to run again or to be skipped. */
-export function allFailed(view: JobView, action: 'retry' | 'skip'): Choice {
-  const [ticksMs, pendingMs]: [number[], number[]] = [[], []];
-  const { clearedMs } = view.record;
-  let more = unrepairedOf(view.outcomes, clearedMs).ticks;
-  for (const ms of failedTicks(view.outcomes, view.timeline, clearedMs)) {
-    more -= 1;
+/**
+ * As many open ticks after `afterMs` as a request can list, except those that are waiting to run or
+ * to be skipped, and those whose run would repeat a period.
+ */
+export function nextOpenTicks(
+  view: JobView,
+  action: JobRequest['action'],
+  afterMs: number,
+  throughMs: number,
+): Choice {
+  const [ticksMs, pendingMs, warnings]: [number[], number[], string[]] = [[], [], []];
+  let openThroughMs: number | undefined;
+  for (const ms of openTicks(view, view.nowMs, afterMs)) {
+    if (ms > throughMs) break;
+    if (ticksMs.length === REQUEST_TICKS_MAX) {
+      openThroughMs = throughMs;
+      break;
+    }
     if (view.isPending(ms)) pendingMs.push(ms);
-    else if (!view.isToBeSkipped(ms)) ticksMs.push(ms);
-    if (ticksMs.length === REQUEST_TICKS_MAX) break;
+    if (view.isPending(ms) || view.isToBeSkipped(ms)) continue;
+    const repeated = action === 'skip' ? undefined : whyRepeated(view, ms);
+    if (repeated === undefined) ticksMs.push(ms);
+    else warnings.push(repeated);
   }
-  if (ticksMs.length === 0) throw noFailure(view, action);
+  return { ticksMs, openThroughMs, leftOut: pendingMs.map((ms) => leftOut(view, ms)), warnings };
+}
+
+/** Chooses all open ticks. */
+export function allOpen(view: JobView, action: 'retry' | 'skip'): Choice {
+  const { lastMs = 0 } = openSummary(withSummary(view.record, view.outcomes), view.nowMs);
+  // An earlier request that goes on by itself covers the ticks that it does not list yet.
+  const coveredMs = view.requests.map((it) => (it.action === action && it.openThroughMs) || -1);
+  const choice = nextOpenTicks(view, action, Math.max(-1, ...coveredMs), lastMs);
+  const { ticksMs, warnings = [] } = choice;
+  if (ticksMs.length === 0)
+    throw warnings.length > 0
+      ? invalidArgument('tick', warnings.join('; '))
+      : noOpenTick(view, action);
+  const unknownMs = ticksMs.filter((ms) => action === 'retry' && isMissingBeforeTrigger(view, ms));
+  const doubts = unknownMs.map((ms) => unscheduledDateWarning(view, ms));
   return {
-    ticksMs: ticksMs.sort((one, other) => one - other),
+    ...choice,
     needsOutcomes: action === 'skip',
-    leftOut: pendingMs.map((ms) => leftOut(view, ms)),
-    warnings: [more > 0 && `${more} more failed ticks were left out; repeat this when it is done`],
+    unknownMs,
+    doubt: doubts.join('; ') || false,
   };
 }
 
-function lastFailure(view: JobView): number | undefined {
+/** The tick that failed last, or else the latest open one. */
+function lastOpenTick(view: JobView): number | undefined {
   const failures = view.history
     .filter((entry) => entry.type === 'run')
     .filter(({ result }) => result === 'failed' || result === 'timed-out')
     .map(({ scheduledAtMs }) => scheduledAtMs);
-  const { lastMs } = unrepairedOf(view.outcomes);
+  const lastMs = [unrepairedOf(view.outcomes), openSummary(view.record, view.nowMs)].flatMap(
+    (it) => it.lastMs ?? [],
+  );
   const isFree = (ms: number): boolean => !view.isToBeSkipped(ms);
-  const candidates = (lastMs === undefined ? failures : [...failures, lastMs]).filter(isFree);
+  const candidates = [...failures, ...lastMs].filter(isFree);
   const having = (...outcomes: string[]): number | undefined =>
     candidates.find((ms) => outcomes.includes(view.outcomeOf(ms)));
   return (
-    having('failed') ??
+    having('failed', 'dropped', 'missing') ??
     // The caller refuses a tick in one of these states, and says why.
     having('running', 'owed', 'unknown') ??
     // The history may no longer show the failures before one that is going to be skipped.
-    [...failedTicks(view.outcomes, view.timeline)].findLast(isFree)
+    [...openTicks(view, view.nowMs)].findLast(isFree)
   );
 }
 
@@ -191,10 +214,10 @@ function isUnscheduledDate(view: JobView, tickMs: number): boolean {
   return view.outcomeOf(tickMs) === 'unknown' && timeline.ticksOn(day).next().done === true;
 }
 
-/** Chooses the tick to retry: the given one, or else the one that failed last. */
+/** Chooses the tick to retry: the given one, or else the last open one. */
 export function retryTick(view: JobView, given: When | undefined, force: boolean): Choice {
-  const tickMs = given === undefined ? lastFailure(view) : tickAt(view, given, true);
-  if (tickMs === undefined) throw noFailure(view, 'retry');
+  const tickMs = given === undefined ? lastOpenTick(view) : tickAt(view, given, true);
+  if (tickMs === undefined) throw noOpenTick(view, 'retry');
   const refuse = (reason: string): Error =>
     invalidArgument('tick', `${view.timeline.text(tickMs)} ${reason}`);
   if (view.isPending(tickMs)) throw refuse('is already running or waiting to run');
@@ -202,7 +225,8 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   if (repeated !== undefined) throw invalidArgument('tick', repeated);
   if (isUnscheduledDate(view, tickMs) || view.outcomeOf(tickMs) === 'missing') {
     if (tickMs > view.nowMs + 1_000) throw refuse('has not begun yet');
-    return { ticksMs: [tickMs], doubt: unscheduledDateWarning(view, tickMs) };
+    const left = given === undefined && openTicksLeft(view, 'retry', tickMs);
+    return { ticksMs: [tickMs], doubt: unscheduledDateWarning(view, tickMs) || left };
   }
   if (!hasEnded(view, tickMs)) {
     if (!view.timeline.has(tickMs)) throw refuse('is not a tick of the job');
@@ -211,7 +235,7 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   }
   if (view.endingOf(tickMs) === 'succeeded' && !force)
     throw refuse('has succeeded, so it runs again only with the option force (--force in raftctl)');
-  const doubt = given === undefined && failuresLeft(view, 'retry', tickMs);
+  const doubt = given === undefined && openTicksLeft(view, 'retry', tickMs);
   return { ticksMs: [tickMs], needsOutcomes: force || view.isAhead(tickMs), doubt };
 }
 
@@ -240,13 +264,13 @@ function currentOrNext(view: JobView): number {
 export function skipTick(view: JobView, given: When | undefined): Choice {
   const tickMs = given === undefined ? currentOrNext(view) : tickAt(view, given);
   const ticksMs = [tickMs];
-  const doubt = given === undefined && failuresLeft(view, 'skip', tickMs);
+  const doubt = given === undefined && openTicksLeft(view, 'skip', tickMs);
   const refuse = (reason: string): Error =>
     invalidArgument('tick', `${view.timeline.text(tickMs)} ${reason}`);
   if (view.isToBeSkipped(tickMs)) throw refuse('is already going to be skipped');
   if (view.isPending(tickMs)) return { ticksMs, doubt };
   const ending = hasEnded(view, tickMs) ? view.endingOf(tickMs) : undefined;
-  if (ending === 'failed' || view.outcomeOf(tickMs) === 'missing')
+  if (isOpen(ending) || view.outcomeOf(tickMs) === 'missing')
     return { ticksMs, needsOutcomes: true };
   if (ending !== undefined || tickMs <= Date.parse(view.record.tick))
     throw refuse('is already over');

@@ -1,7 +1,9 @@
-// Which ticks a request to skip applies to, and what the leader has to do about it.
+// Which ticks are left out, because of a request to skip them or a change of the schedule.
 
 import { dateTickOf, type Day, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { isMissingTick } from '../timing/missing-dates.js';
+import { ticksOfSamePeriod } from '../timing/repeated-periods.js';
+import { type Ending, isOpen } from '../stored/outcome-ranges.js';
 import { endingOf, isTriggered, type Outcomes } from '../stored/outcomes.js';
 import {
   type JobRecord,
@@ -18,7 +20,6 @@ const SKIPS_FOLLOWED = 31;
 /** The state of a job as its leader knows it. */
 export interface LeaderState {
   readonly record: JobRecord;
-  /** Which ticks succeeded, failed or were skipped. */
   readonly outcomes: Outcomes;
   readonly timeline: Timeline;
 }
@@ -48,6 +49,27 @@ export function isDateSkipped({ outcomes, timeline }: LeaderState, tickMs: numbe
   const day = dayOf(timeline.schedules, tickMs);
   const ending = endingOf(outcomes, dateTickOf(timeline.schedules, day));
   return ending === 'skipped' && onlyTickOn(timeline, day) === tickMs;
+}
+
+/**
+ * Why the tick must not run, if a change of the schedule has given its period another tick. That
+ * one counts if it has succeeded, or is the earlier one and may still run.
+ */
+export function whyPeriodIsTaken(
+  { record, outcomes, timeline }: LeaderState,
+  tickMs: number,
+): string | undefined {
+  const startedMs = unfinishedTicks(record).map(({ scheduledAtMs }) => scheduledAtMs);
+  const addedMs = [
+    ...outcomes.triggered.map(({ fromMs }) => fromMs),
+    ...startedMs.filter(isTriggered),
+  ];
+  const otherMs = ticksOfSamePeriod(timeline, tickMs, addedMs).find((ms) => {
+    const ending = endingOf(outcomes, ms);
+    return ending === 'succeeded' || (ms < tickMs && (isOpen(ending) || startedMs.includes(ms)));
+  });
+  if (otherMs === undefined) return undefined;
+  return `the schedule has changed, and its period already has the tick ${timeline.text(otherMs)}`;
 }
 
 /** The request to skip this tick. A requested tick is affected only by later requests. */
@@ -81,8 +103,8 @@ export function firstUnskipped(
 
 /** What the leader has to do about one skip request. */
 export interface SkipState {
-  /** The failed ticks and missing dates to mark as skipped now. */
-  readonly failedMs: readonly number[];
+  /** The open ticks to mark as skipped now. */
+  readonly openMs: readonly number[];
   /** Whether one of the ticks to skip has yet to come up. */
   readonly isWaiting: boolean;
   /** Why the skip had no effect, if it has ended without skipping its tick. */
@@ -105,15 +127,15 @@ export function skipState(
     ms > Date.parse(record.tick) && endingOf(outcomes, ms) === undefined && timeline.has(ms);
   const targets = targetsOf(skip, timeline);
   const over = targets.filter((ms) => !pending.has(ms) && !isAhead(ms));
-  const stateOf = (ms: number): string =>
-    endingOf(outcomes, ms) ?? (isMissingTick(timeline, ms) ? 'failed' : 'succeeded');
+  const stateOf = (ms: number): Ending =>
+    endingOf(outcomes, ms) ?? (isMissingTick(timeline, ms) ? 'dropped' : 'succeeded');
   const voidMs = over.find((ms) => stateOf(ms) === 'succeeded');
   const why = (ms: number): string => {
     if (endingOf(outcomes, ms) === 'succeeded') return 'the tick has succeeded';
     return timeline.has(ms) ? 'the tick is over' : 'the job no longer has that tick';
   };
   return {
-    failedMs: over.filter((ms) => stateOf(ms) === 'failed'),
+    openMs: over.filter((ms) => isOpen(stateOf(ms))),
     isWaiting: over.length < targets.length,
     whyIneffective:
       voidMs === undefined

@@ -1,5 +1,5 @@
 import { unrecordedOf } from '../stored/old-records.js';
-import { jobCommand } from './command-line.js';
+import { missingText, missingTicks, openSummary, repairText } from './open-ticks.js';
 import { zoneProblem } from '../timing/cron-expression.js';
 import { dateText, dayOf, tickText } from '../timing/local-time.js';
 import {
@@ -51,16 +51,13 @@ export interface JobStatus {
   readonly nextRunAtMs: number | undefined;
   /** How long a tick has been waiting to start, or to finish after a failure or interruption. */
   readonly overdueMs: number;
-  /** Whether a tick is unrepaired or is being retried after a failure, or the last run failed. */
+  /** Whether `unrepaired` is above 0, a tick is being retried, or the last run failed. */
   readonly failing: boolean;
-  /** The number of failed ticks that were not retried with success, skipped or cleared. */
+  /** The number of open ticks that need a `retry` or `skip`: failed, dropped or missing ones. */
   readonly unrepaired: number;
   /** The latest of those ticks. */
   readonly unrepairedAtMs: number | undefined;
-  /**
-   * The latest five dates, as YYYY-MM-DD, that a change of the schedule or the clocks left without
-   * a tick, and that nobody has run with `retry` or given up with `skip`.
-   */
+  /** The latest five of those ticks that are missing dates, as YYYY-MM-DD. */
   readonly missingDates: readonly string[];
   /** Whether the schedule has no future tick and no tick is unfinished. */
   readonly finished: boolean;
@@ -105,7 +102,7 @@ export function jobStatus(
   const last = lastOutcome(record, open);
   const started = unfinishedTicks(record);
   const [unfinished] = started;
-  const { ticks: unrepaired = 0, lastMs: unrepairedAtMs } = record.unrepaired ?? {};
+  const { ticks: unrepaired, lastMs: unrepairedAtMs } = openSummary(record, nowMs);
   const timezone = record.schedules?.at(-1)?.timezone;
   // An edit of the record can move `tick` past `nextMs`.
   const isNextKnown = typeof nextMs === 'number' && nextMs > Date.parse(record.tick);
@@ -125,7 +122,9 @@ export function jobStatus(
     failing: unrepaired > 0 || started.some((it) => it.failures > 0) || isFailure(last.lastResult),
     unrepaired,
     unrepairedAtMs,
-    missingDates: (record.missingMs ?? []).slice(-5).map((ms) => dateText(dayOf(schedules, ms))),
+    missingDates: missingTicks(record, nowMs)
+      .slice(-5)
+      .map((ms) => dateText(dayOf(schedules, ms))),
     finished: nextMs === null && unfinished === undefined,
     paused: election?.paused ?? false,
     worker: election && (election.leader?.candidate ?? null),
@@ -139,7 +138,7 @@ export function jobStatus(
   const isBusy = running !== undefined || (isNewLeader && record.attempt > 0);
   const isNameTaken = isNewLeader && record.written === undefined && !hasStarted(record);
   const text = (tickMs: number): string => tickText(schedules, tickMs);
-  const [found, why] = diagnose(facts, { nowMs, isNewLeader, isBusy, isNameTaken, text });
+  const [found, why] = diagnose(facts, { name, nowMs, isNewLeader, isBusy, isNameTaken, text });
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
   const late = isOverdue
     ? `the tick ${text(dueMs)} is ${durationText(facts.overdueMs)} overdue: `
@@ -173,6 +172,7 @@ export function repeatingText(record: JobRecord, tick: Unfinished): string | und
 type Facts = Omit<JobStatus, 'name' | 'state' | 'problem'>;
 
 interface Situation {
+  readonly name: string;
   readonly nowMs: number;
   /** See `awaitsTakeOver`. */
   readonly isNewLeader: boolean;
@@ -211,16 +211,6 @@ export function nameTakenText(leader: string): string {
   );
 }
 
-/** The message for dates without a tick, with the commands that run or skip them. */
-export function missingText(name: string, dates: readonly string[]): string {
-  const date = (dates.length === 1 && dates[0]) || 'DATE';
-  return (
-    `the schedule has no tick on ${dates.join(', ')}, because it or the clocks changed; run ` +
-    `"${jobCommand('retry', name, date)}", or "${jobCommand('skip', name, date)}" if it is not ` +
-    'needed or another run has done its work'
-  );
-}
-
 const isFailure = (result: RunResult | undefined): boolean =>
   result === 'failed' || result === 'timed-out';
 
@@ -245,18 +235,21 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
 }
 
 function whyFailing(job: Facts, situation: Situation): string {
-  const { lastRun, lastResult, unrepaired, unrepairedAtMs = 0 } = job;
+  const { lastRun, lastResult, unrepaired, unrepairedAtMs, missingDates } = job;
   const last =
     lastRun === undefined ? 'a run that is not in the history failed' : runText(lastRun, situation);
-  const interruption = lastResult === 'interrupted' ? `${last}; ` : '';
-  if (unrepaired === 0)
-    return isFailure(lastResult) ? last : `${interruption}a tick is being retried after a failure`;
-  const ticks =
+  const parts = isFailure(lastResult) || lastResult === 'interrupted' ? [last] : [];
+  if (unrepairedAtMs === undefined) {
+    if (!isFailure(lastResult)) parts.push('a tick is being retried after a failure');
+    return parts.join('; ');
+  }
+  if (missingDates.length > 0) parts.push(missingText(missingDates));
+  const latest = situation.text(unrepairedAtMs);
+  const [ticks, only] =
     unrepaired === 1
-      ? `the failed tick ${situation.text(unrepairedAtMs)} needs a retry or a skip`
-      : `${unrepaired} failed ticks up to ${situation.text(unrepairedAtMs)} need a retry or a skip`;
-  if (!isFailure(lastResult)) return interruption + ticks;
-  return unrepaired === 1 && lastRun?.scheduledAtMs === unrepairedAtMs ? last : `${last}; ${ticks}`;
+      ? [`the tick ${latest} is`, latest]
+      : [`${unrepaired} ticks up to ${latest} are`];
+  return [...parts, `${ticks} open: ${repairText(situation.name, only)}`].join('; ');
 }
 
 function whyOverdue({ running, lastRun, worker }: Facts, situation: Situation): string {

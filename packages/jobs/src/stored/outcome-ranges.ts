@@ -3,17 +3,21 @@
 import type { Timeline } from '../timing/timeline.js';
 
 /** The outcome of a tick that gets no further attempt unless an operator asks for one. */
-export type Ending = 'succeeded' | 'failed' | 'skipped';
+export type Ending = 'succeeded' | 'failed' | 'dropped' | 'skipped';
+
+/** Whether a tick with this outcome is open: it has not succeeded, and nobody has given it up. */
+export const isOpen = (ending: Ending | undefined): boolean =>
+  ending === 'failed' || ending === 'dropped';
 
 /** Consecutive ticks that have the same outcome. */
 export interface Range {
   /** The first tick. */
   readonly fromMs: number;
-  /** The inclusive end. In a range of failed ticks, it is itself a tick. */
+  /** The inclusive end. In a range of open ticks, it is itself a tick. */
   readonly toMs: number;
   readonly ending: Ending;
-  /** The number of ticks if they have failed, or else 0. */
-  readonly failed: number;
+  /** The number of ticks if they are open, or else 0. */
+  readonly open: number;
 }
 
 /** What ranges need to know about the ticks between their ends. */
@@ -21,9 +25,9 @@ export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following'
 
 /** The most ranges that one list keeps. See `withinRangeLimit`. */
 const RANGES_MAX = 1_000;
-const FAILED_RANGES_MAX = 500;
-/** The most ticks in one failed range, which limits the time that it takes to split the range. */
-const FAILED_TICKS_MAX = 1_000;
+const OPEN_RANGES_MAX = 500;
+/** The most ticks in one open range, which limits the time that it takes to split the range. */
+const OPEN_TICKS_MAX = 1_000;
 
 /** The range that contains the tick, if any. */
 export function rangeAt(ranges: readonly Range[], tickMs: number): Range | undefined {
@@ -31,11 +35,11 @@ export function rangeAt(ranges: readonly Range[], tickMs: number): Range | undef
   return range !== undefined && tickMs <= range.toMs ? range : undefined;
 }
 
-/** The ticks of a failed range. Its ends count even if the schedule no longer has them. */
-export function* failedIn({ fromMs, toMs, failed }: Range, ticks: Ticks): Generator<number> {
+/** The ticks of an open range. Its ends count even if the schedule no longer has them. */
+export function* openIn({ fromMs, toMs, open }: Range, ticks: Ticks): Generator<number> {
   const next = (ms: number): number | undefined =>
     ms === fromMs && ticks.following ? ticks.following(ms) : ticks.after(ms);
-  for (let ms = fromMs, left = failed; ms < toMs && left > 1; ms = next(ms) ?? toMs) {
+  for (let ms = fromMs, left = open; ms < toMs && left > 1; ms = next(ms) ?? toMs) {
     yield ms;
     left -= 1;
   }
@@ -50,7 +54,7 @@ export function withTick(
   ending: Ending,
 ): readonly Range[] {
   if (rangeAt(ranges, tickMs)?.ending === ending) return ranges;
-  const added = { fromMs: tickMs, toMs: tickMs, ending, failed: Number(ending === 'failed') };
+  const added = { fromMs: tickMs, toMs: tickMs, ending, open: Number(isOpen(ending)) };
   return inserted(without(ranges, ticks, tickMs, tickMs), ticks, added);
 }
 
@@ -66,7 +70,7 @@ export function withGapsSkipped(
   let fromMs = firstMs;
   for (const next of [...inside, { fromMs: lastMs + 1, toMs: lastMs }]) {
     if (fromMs < next.fromMs) {
-      const gap = { fromMs, toMs: next.fromMs - 1, ending: 'skipped', failed: 0 } as const;
+      const gap = { fromMs, toMs: next.fromMs - 1, ending: 'skipped', open: 0 } as const;
       result = inserted(result, ticks, gap);
     }
     fromMs = ticks.after(next.toMs) ?? Number.POSITIVE_INFINITY;
@@ -83,7 +87,7 @@ export function without(
 ): readonly Range[] {
   return ranges.flatMap((range) => {
     if (range.toMs < firstMs || range.fromMs > lastMs) return range;
-    if (range.ending === 'failed') return splitFailed(range, ticks, firstMs, lastMs);
+    if (range.open > 0) return splitOpen(range, ticks, firstMs, lastMs);
     const nextMs = lastMs < range.toMs ? ticks.after(lastMs) : undefined;
     return [
       ...(range.fromMs < firstMs ? [{ ...range, toMs: firstMs - 1 }] : []),
@@ -92,14 +96,14 @@ export function without(
   });
 }
 
-function splitFailed(range: Range, ticks: Ticks, firstMs: number, lastMs: number): Range[] {
+function splitOpen(range: Range, ticks: Ticks, firstMs: number, lastMs: number): Range[] {
   let parts: Range[] = [];
   let count = 0;
-  for (const ms of failedIn(range, ticks)) {
+  for (const ms of openIn(range, ticks)) {
     if (ms > lastMs)
-      return [...parts, { ...range, fromMs: ms, failed: Math.max(1, range.failed - count) }];
+      return [...parts, { ...range, fromMs: ms, open: Math.max(1, range.open - count) }];
     count += 1;
-    if (ms < firstMs) parts = [{ ...range, toMs: ms, failed: count }];
+    if (ms < firstMs) parts = [{ ...range, toMs: ms, open: count }];
   }
   return parts;
 }
@@ -108,9 +112,9 @@ function inserted(ranges: readonly Range[], ticks: Ticks, added: Range): readonl
   const at = ranges.findLastIndex(({ fromMs }) => fromMs < added.fromMs) + 1;
   const joined = (one: Range | undefined, next: Range | undefined): Range | undefined => {
     if (one === undefined || one.ending !== next?.ending) return undefined;
-    const failed = one.failed + next.failed;
-    if (failed > FAILED_TICKS_MAX || ticks.after(one.toMs) !== next.fromMs) return undefined;
-    return { ...one, toMs: next.toMs, failed };
+    const open = one.open + next.open;
+    if (open > OPEN_TICKS_MAX || ticks.after(one.toMs) !== next.fromMs) return undefined;
+    return { ...one, toMs: next.toMs, open };
   };
   const left = joined(ranges[at - 1], added);
   const right = joined(left ?? added, ranges[at]);
@@ -119,27 +123,29 @@ function inserted(ranges: readonly Range[], ticks: Ticks, added: Range): readonl
 }
 
 /**
- * Drops the oldest ranges beyond `RANGES_MAX`. Failed ranges are dropped only if there are more
- * than `FAILED_RANGES_MAX` of them.
+ * Drops the oldest ranges beyond `RANGES_MAX`. Open ranges are dropped only if there are more
+ * than `OPEN_RANGES_MAX` of them.
  */
 export function withinRangeLimit(ranges: readonly Range[]): readonly Range[] {
   let kept = ranges;
   while (kept.length > RANGES_MAX) {
-    const isFailed = kept.filter(({ failed }) => failed > 0).length > FAILED_RANGES_MAX;
-    const oldest = kept.findIndex(({ failed }) => isFailed || failed === 0);
+    const hasManyOpen = kept.filter(({ open }) => open > 0).length > OPEN_RANGES_MAX;
+    const oldest = kept.findIndex(({ open }) => hasManyOpen || open === 0);
     kept = kept.toSpliced(oldest, 1);
   }
   return kept;
 }
 
 /**
- * Encodes each range as its gap after the previous one, its length, and its outcome or failures.
+ * Encodes each range as its gap after the previous one, its length, and its outcome or the number
+ * of its open ticks. A fourth item marks dropped ticks, which release 1.2.0 takes for failed ones.
  */
 export function encodeRanges(ranges: readonly Range[]): unknown {
-  return ranges.map(({ fromMs, toMs, ending, failed }, at) => [
+  return ranges.map(({ fromMs, toMs, ending, open }, at) => [
     fromMs - (ranges[at - 1]?.toMs ?? 0),
     toMs - fromMs,
-    failed || (ending === 'succeeded' ? 'ok' : 'skip'),
+    open || (ending === 'succeeded' ? 'ok' : 'skip'),
+    ...(ending === 'dropped' ? [ending] : []),
   ]);
 }
 
@@ -148,14 +154,15 @@ export function decodeRanges(json: unknown): readonly Range[] | undefined {
   if (!Array.isArray(json)) return undefined;
   const ranges: Range[] = [];
   for (const item of json) {
-    const [gap, length, code] = Array.isArray(item) ? item : [];
-    const failed = Number.isInteger(code) && code > 0 && code <= FAILED_TICKS_MAX ? code : 0;
+    const [gap, length, code, mark] = Array.isArray(item) ? item : [];
+    const open = Number.isInteger(code) && code > 0 && code <= OPEN_TICKS_MAX ? code : 0;
     if (![gap, length].every(Number.isSafeInteger) || length < 0) return undefined;
     const fromMs = (ranges.at(-1)?.toMs ?? 0) + gap;
     const isInOrder = (gap > 0 || ranges.length === 0) && fromMs >= 0 && fromMs + length <= 8.64e15;
-    if (!isInOrder || (failed === 0 && code !== 'ok' && code !== 'skip')) return undefined;
-    const ending = failed > 0 ? 'failed' : code === 'ok' ? 'succeeded' : 'skipped';
-    ranges.push({ fromMs, toMs: fromMs + length, ending, failed });
+    if (!isInOrder || (open === 0 && code !== 'ok' && code !== 'skip')) return undefined;
+    const openEnding = mark === 'dropped' ? 'dropped' : 'failed';
+    const ending = open > 0 ? openEnding : code === 'ok' ? 'succeeded' : 'skipped';
+    ranges.push({ fromMs, toMs: fromMs + length, ending, open });
   }
   return ranges;
 }

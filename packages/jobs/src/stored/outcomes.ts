@@ -6,7 +6,7 @@ import {
   decodeRanges,
   type Ending,
   encodeRanges,
-  failedIn,
+  openIn,
   type Range,
   rangeAt,
   type Ticks,
@@ -22,7 +22,7 @@ import {
   type Unrepaired,
 } from './records.js';
 
-/** Which ticks of a job succeeded, failed or were skipped, as ranges of tick times. */
+/** The endings of a job's ticks, as ranges of tick times. */
 export interface Outcomes {
   /** The record's `tick` when the first outcome could be stored. */
   readonly sinceMs: number;
@@ -32,6 +32,8 @@ export interface Outcomes {
   readonly triggered: readonly Range[];
   /** The state of the record that these outcomes cover. */
   readonly seen: Seen | undefined;
+  /** A copy of the record's field, which an operator's rewrite of the record would lose. */
+  readonly missingMs?: readonly number[] | undefined;
 }
 
 /** The progress and totals that a job's record had when its outcomes were stored. */
@@ -52,7 +54,7 @@ export function rangeOf(outcomes: Outcomes, tickMs: number): Range | undefined {
   return rangeAt(isTriggered(tickMs) ? outcomes.triggered : outcomes.scheduled, tickMs);
 }
 
-/** Whether the tick succeeded, failed or was skipped. Undefined if it has no outcome. */
+/** How the tick has ended. Undefined if it has no outcome. */
 export function endingOf(outcomes: Outcomes, tickMs: number): Ending | undefined {
   return rangeOf(outcomes, tickMs)?.ending;
 }
@@ -79,6 +81,7 @@ export function withEnding(
 export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEntry): Outcomes {
   if (entry.type !== 'run') return outcomes;
   const { result, scheduledAtMs: tickMs, skippedFromMs, willRetry, cause } = entry;
+  if (entry.isOpen === true) return withDropped(outcomes, ticks, skippedFromMs ?? tickMs, tickMs);
   if (skippedFromMs !== undefined) {
     const scheduled = withGapsSkipped(outcomes.scheduled, ticks, skippedFromMs, tickMs);
     return { ...outcomes, scheduled: withinRangeLimit(scheduled) };
@@ -93,6 +96,13 @@ export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEnt
   return withEnding(outcomes, ticks, tickMs, result === 'timed-out' ? 'failed' : result);
 }
 
+function withDropped(outcomes: Outcomes, ticks: Ticks, firstMs: number, lastMs: number): Outcomes {
+  let result = outcomes;
+  for (let ms = firstMs; ms <= lastMs; ms = ticks.after(ms) ?? Number.POSITIVE_INFINITY)
+    result = withEnding(result, ticks, ms, 'dropped');
+  return result;
+}
+
 /** Forgets the scheduled ticks after `timeMs`, so that the schedule runs them again. */
 export function rewound(outcomes: Outcomes, ticks: Ticks, timeMs: number): Outcomes {
   const scheduled = without(outcomes.scheduled, ticks, timeMs + 1, Number.POSITIVE_INFINITY);
@@ -104,32 +114,49 @@ export function coveredStateOf({ nextId = 0, tick, attempt, completed, failed }:
   return { nextId, doneMs: Date.parse(tick) - Number(attempt > 0), completed, failed };
 }
 
-const failedRanges = ({ scheduled, triggered }: Outcomes, afterMs: number): Range[] =>
-  [...scheduled, ...triggered].filter(({ failed, toMs }) => failed > 0 && toMs > afterMs);
+const openRanges = (ranges: readonly Range[], afterMs: number): Range[] =>
+  ranges.filter(({ open, toMs }) => open > 0 && toMs > afterMs);
 
-/** The failed ticks, in the order of their ranges. */
-export function* failedTicks(outcomes: Outcomes, ticks: Ticks, clearedMs = -1): Generator<number> {
-  const ranges = failedRanges(outcomes, clearedMs);
-  for (const range of ranges.sort((one, other) => one.fromMs - other.fromMs))
-    yield* failedIn(range, ticks);
+/** The open ticks of the ranges that end after `afterMs`, and `addedMs`, oldest first. */
+export function* unrepairedTicks(
+  { scheduled, triggered }: Outcomes,
+  ticks: Ticks,
+  afterMs = -1,
+  addedMs: readonly number[] = [],
+): Generator<number> {
+  const others = [...openRanges(triggered, afterMs).map(({ toMs }) => toMs), ...addedMs];
+  others.sort((one, other) => one - other);
+  for (const range of openRanges(scheduled, afterMs)) {
+    for (const tickMs of openIn(range, ticks)) {
+      while ((others[0] ?? Infinity) < tickMs) yield* others.splice(0, 1);
+      yield tickMs;
+    }
+  }
+  yield* others;
 }
 
-/** Counts the failed ticks in the ranges that end after `clearedMs`, and finds the latest. */
-export function unrepairedOf(outcomes: Outcomes, clearedMs = -1): Unrepaired {
-  const ranges = failedRanges(outcomes, clearedMs);
-  const ticks = ranges.reduce((sum, { failed }) => sum + failed, 0);
+/** Counts the open ticks in the ranges that end after `clearedMs`, and finds the latest. */
+export function unrepairedOf({ scheduled, triggered }: Outcomes, clearedMs = -1): Unrepaired {
+  const ranges = openRanges([...scheduled, ...triggered], clearedMs);
+  const ticks = ranges.reduce((sum, { open }) => sum + open, 0);
   return { ticks, lastMs: ticks > 0 ? Math.max(...ranges.map(({ toMs }) => toMs)) : undefined };
 }
 
-export function encodeOutcomes({ sinceMs, seen, scheduled, triggered }: Outcomes): string {
+export function encodeOutcomes({
+  sinceMs,
+  seen,
+  missingMs,
+  scheduled,
+  triggered,
+}: Outcomes): string {
   const ranges = { scheduled: encodeRanges(scheduled), triggered: encodeRanges(triggered) };
-  return JSON.stringify({ sinceMs, seen, ...ranges });
+  return JSON.stringify({ sinceMs, seen, missingMs, ...ranges });
 }
 
 export function parseOutcomes(value: Uint8Array): Outcomes | undefined {
   const json = parseJson(value) as Outcomes;
   if (!isOutcomesHeader(json)) return undefined;
   const [scheduled, triggered] = [json.scheduled, json.triggered].map(decodeRanges);
-  const { sinceMs, seen } = json;
-  return scheduled && triggered && { sinceMs, seen, scheduled, triggered };
+  const { sinceMs, seen, missingMs } = json;
+  return scheduled && triggered && { sinceMs, seen, missingMs, scheduled, triggered };
 }

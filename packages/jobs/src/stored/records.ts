@@ -82,6 +82,8 @@ export interface JobRun extends RunStart {
   readonly willRetry?: boolean | undefined;
   /** If several ticks were skipped together, the first one. `scheduledAtMs` is the last. */
   readonly skippedFromMs?: number | undefined;
+  /** Set if nobody has given up the skipped ticks, so that they have the outcome `dropped`. */
+  readonly isOpen?: boolean | undefined;
 }
 
 /** A change of the schedule, a skip that had no effect, or ticks that ran without a history. */
@@ -126,9 +128,9 @@ export interface JobRecord extends ScheduleState {
   readonly unfinished?: Unfinished | undefined;
   /** Further unfinished ticks. The schedule and each request can have one. */
   readonly alsoUnfinished?: readonly Unfinished[] | undefined;
-  /** A summary of the failed ticks, so that lists and metrics need not read the outcomes. */
+  /** The failed and dropped ticks, so that lists and metrics need not read the outcomes. */
   readonly unrepaired?: Unrepaired | undefined;
-  /** The ticks of the latest missing dates that nobody has run or skipped. */
+  /** The ticks of the missing dates that are open, or will be when their date begins. */
   readonly missingMs?: readonly number[] | undefined;
   /**
    * The attempt in progress. `stopping` is true if its worker is shutting down, `crashed` if it has
@@ -144,13 +146,13 @@ export interface JobRecord extends ScheduleState {
   readonly waitsAfter?: number | undefined;
   /** When the last successful run ended. */
   readonly succeededAtMs?: number | undefined;
-  /** The latest tick that succeeded with `clearOnSuccess`. Earlier failures need no repair. */
+  /** The latest tick that succeeded with `clearOnSuccess`. Earlier ticks are not open. */
   readonly clearedMs?: number | undefined;
   /** The last finished tick of a request that has further ticks. */
   readonly served?: { readonly request: number; readonly throughMs: number } | undefined;
 }
 
-/** The failed ticks after `clearedMs` that nobody has retried with success or skipped. */
+/** A summary of open ticks. */
 export interface Unrepaired {
   /** The number of these ticks. */
   readonly ticks: number;
@@ -178,6 +180,8 @@ export interface JobRequest {
   readonly reason?: string | undefined;
   /** Set if ticks that have succeeded run again. */
   readonly force?: boolean | undefined;
+  /** Set if the request goes on after `ticksMs` with all open ticks up to this time. */
+  readonly openThroughMs?: number | undefined;
 }
 
 export interface StoredRequest extends JobRequest {
@@ -185,7 +189,7 @@ export interface StoredRequest extends JobRequest {
   readonly key: string;
   /**
    * Set if the request depends on the ticks' outcomes: it repeats a success, runs a tick ahead of
-   * the schedule or skips a failed one. Its ticks are then stored as `outcomeTicksMs`.
+   * the schedule or skips an open one. Its ticks are then stored as `outcomeTicksMs`.
    */
   readonly needsOutcomes: boolean;
 }
@@ -238,6 +242,7 @@ const isRun = having({
   exitCode: optional(Number.isSafeInteger),
   willRetry: optional(oneOf(true)),
   skippedFromMs: optional(isTime),
+  isOpen: optional(oneOf(true)),
 });
 const isNote = having({
   type: oneOf('schedule-changed', 'skip-void', 'unrecorded-runs'),
@@ -250,6 +255,7 @@ const isRequest = having({
   action: oneOf('trigger', 'retry', 'backfill', 'skip'),
   ticksMs: listOf(isTime),
   force: optional(oneOf(true)),
+  openThroughMs: optional(isTime),
   ...ORIGIN,
 });
 const isUnfinished = having({
@@ -261,10 +267,11 @@ const isUnfinished = having({
   interruptions: optional(isCount),
   request: optional(isCount),
 });
-/** Checks the fields `sinceMs` and `seen` of the JSON under `outcomesKey`. */
+/** Checks the JSON under `outcomesKey`, except for its ranges. */
 export const isOutcomesHeader: Check = having({
   sinceMs: isTime,
   seen: having({ nextId: isCount, doneMs: isTime, completed: isCount, failed: isCount }),
+  missingMs: optional(listOf(isTime)),
 });
 export const isSchedules: Check = listOf(
   having({ cron: isText, timezone: isText, sinceMs: optional(isTime), untilMs: optional(isTime) }),
@@ -343,15 +350,16 @@ export function parseRequest(
   const json = parseJson(value) as (JobRequest & { outcomeTicksMs?: number[] }) | undefined;
   const ticksMs = json?.ticksMs ?? json?.outcomeTicksMs;
   if (!json || ticksMs === undefined || !isRequest({ ...json, ticksMs })) return undefined;
-  const { action, user, reason, force } = json;
+  const { action, user, reason, force, openThroughMs } = json;
   const needsOutcomes = ticksMs !== json.ticksMs;
-  return { id, action, ticksMs, user, reason, ...(force && { force }), needsOutcomes };
+  const rare = { ...(force && { force }), ...(openThroughMs && { openThroughMs }) };
+  return { id, action, ticksMs, user, reason, ...rare, needsOutcomes };
 }
 
 export function encodeRequest(request: Omit<StoredRequest, 'id' | 'key'>): string {
-  const { action, ticksMs, user, reason, force, needsOutcomes } = request;
+  const { action, ticksMs, user, reason, force, openThroughMs, needsOutcomes } = request;
   const ticks = needsOutcomes ? { outcomeTicksMs: ticksMs } : { ticksMs };
-  return JSON.stringify({ action, ...ticks, user, reason, force });
+  return JSON.stringify({ action, ...ticks, user, reason, force, openThroughMs });
 }
 
 /** The ticks that have started and are not finished. That of the schedule comes first. */

@@ -51,7 +51,19 @@ export class Calendar implements Expression {
    */
   firstDayFrom(day: number): number {
     if (typeof this.#rule === 'number') return this.#rule <= DAY_MS ? day : Infinity;
+    return Math.floor(this.#plainAfter(day * DAY_MS - 1) / DAY_MS);
+  }
+
+  /** Whether a tick can be the only one of its date. Changes of the clocks do not count. */
+  get isOncePerDate(): boolean {
+    if (typeof this.#rule === 'number') return this.#rule > DAY_MS / 2;
+    // An expression has the same times on each of its dates.
+    const firstMs = this.#plainAfter(-1);
+    return Math.floor(this.#plainAfter(firstMs) / DAY_MS) > Math.floor(firstMs / DAY_MS);
+  }
+
+  #plainAfter(timeMs: number): number {
     this.#plain ??= CronRule.of(this.cron, 'UTC');
-    return Math.floor((this.#plain.after(day * DAY_MS - 1) ?? Infinity) / DAY_MS);
+    return this.#plain.after(timeMs) ?? Infinity;
   }
 }

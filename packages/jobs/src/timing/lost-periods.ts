@@ -8,9 +8,9 @@
 // 3. The ticks that really run are 15 February and 1 April. Neither is in March, so March is lost,
 //    and 1 March is reported as missing.
 
-import { Calendar } from './calendar.js';
-import { monthStartsOf } from './cron-expression.js';
-import { type Day, DAY_MS, dayIn, dayOf } from './local-time.js';
+import type { Calendar } from './calendar.js';
+import { lengthOf, LENGTHS, periodOf } from './calendar-periods.js';
+import { type Day, dayIn, dayOf } from './local-time.js';
 import type { Timeline } from './timeline.js';
 
 /** A date, week or longer calendar period in which the job should have run, but has no tick. */
@@ -19,54 +19,6 @@ export interface LostPeriod {
   readonly day: Day;
   /** Whether the date is in the period. */
   has(day: Day): boolean;
-}
-
-const WEEK = 0;
-/** The lengths of calendar periods, in months. */
-const LENGTHS = [WEEK, 1, 2, 3, 4, 6, 12];
-
-/** Numbers the periods of one length. Weeks start on Monday. */
-function periodOf(day: Day, length: number): number {
-  if (length === WEEK) return Math.floor((day + 3) / 7);
-  const date = new Date(day * DAY_MS);
-  return Math.floor(((date.getUTCFullYear() - 1970) * 12 + date.getUTCMonth()) / length);
-}
-
-/** The first tick on or after a date. `month` counts from January 1970. */
-function firstFrom(calendar: Calendar, month: number, date = 1): number {
-  return calendar.after(Date.UTC(1970, month, date) - 1) ?? Number.NaN;
-}
-
-const monthOf = (timeMs: number): number => periodOf(timeMs / DAY_MS, 1);
-
-function hasTickEveryWeek(ticks: Calendar, month: number): boolean {
-  const hasTickInWeek = (date: number): boolean =>
-    firstFrom(ticks, month, date) < Date.UTC(1970, month, date + 7);
-  return [1, 8, 15, 22].every(hasTickInWeek);
-}
-
-/** The distance of the two closest months that an expression names, in the year from `first`. */
-function smallestGapInMonths(cron: string, first: number): number {
-  const months = new Calendar(monthStartsOf(cron) ?? cron, 'UTC');
-  let gap = 12;
-  for (let month = first; month < first + 12 && gap > 1; ) {
-    const next = monthOf(firstFrom(months, month + 1));
-    gap = Math.min(gap, next - month);
-    month = next;
-  }
-  return gap;
-}
-
-/**
- * How often an expression repeats, as one of `LENGTHS`. The gap between two ticks would not show
- * this: a job on the 31st is monthly, and so is one that leaves out the summer months.
- */
-function lengthOf({ cron }: Calendar): number {
-  const ticks = new Calendar(cron, 'UTC');
-  const first = monthOf(firstFrom(ticks, 1));
-  if (hasTickEveryWeek(ticks, first)) return WEEK;
-  const gap = smallestGapInMonths(cron, first);
-  return LENGTHS.findLast((length) => gap % length === 0) ?? 12;
 }
 
 /**

@@ -60,6 +60,11 @@ export class Timeline {
     return calendar;
   }
 
+  /** The period of the schedule that was in force at that time. */
+  periodAt(timeMs: number): Period | undefined {
+    return this.periods.findLast(({ afterMs }) => afterMs < timeMs);
+  }
+
   /** The first tick after `timeMs`, if there is one. */
   after(timeMs: number): number | undefined {
     for (const { calendar, afterMs, throughMs } of this.periods) {
@@ -90,7 +95,7 @@ export class Timeline {
    * another time. Returns the time that the tick has in this process.
    */
   inOwnZoneData(tickMs: number): number {
-    const { calendar } = this.periods.findLast(({ afterMs }) => afterMs < tickMs) ?? {};
+    const { calendar } = this.periodAt(tickMs) ?? {};
     if (calendar === undefined || calendar.timezone === 'UTC' || tickMs % 1_000 !== 0)
       return tickMs;
     const laterMs = calendar.after(tickMs - 1) ?? Infinity;

@@ -4,7 +4,7 @@ import { upToDate } from '../../src/stored/old-records.js';
 import {
   encodeOutcomes,
   endingOf,
-  failedTicks,
+  unrepairedTicks,
   parseOutcomes,
   unrepairedOf,
   withEntry,
@@ -28,22 +28,29 @@ function after(minutes: number, resultOf: (minute: number) => string) {
 }
 
 test('stored ranges say the same as a table with a row for each tick', () => {
-  const results = fc.constantFrom('succeeded', 'failed', 'skipped', 'missed');
+  const results = fc.constantFrom('succeeded', 'failed', 'skipped', 'missed', 'dropped');
   const steps = fc.array(fc.tuple(fc.nat(15), results, fc.nat(6)), { maxLength: 60, size: 'max' });
   fc.assert(
     fc.property(steps, (entries) => {
       const table = Array(24).fill(undefined);
       let outcomes = NONE;
       for (const [minute, result, more] of entries) {
-        const isMissed = result === 'missed';
-        const missed = { ...run(minute + more, 'skipped'), skippedFromMs: tick(minute) };
+        const isMissed = result === 'missed' || result === 'dropped';
+        const missed = {
+          ...run(minute + more, 'skipped'),
+          skippedFromMs: tick(minute),
+          isOpen: result === 'dropped',
+        };
         outcomes = stored(withEntry(outcomes, timeline, isMissed ? missed : run(minute, result)));
-        if (isMissed) for (let at = 0; at <= more; at += 1) table[minute + at] ??= 'skipped';
+        if (result === 'dropped') table.fill(result, minute, minute + more + 1);
+        else if (isMissed) for (let at = 0; at <= more; at += 1) table[minute + at] ??= 'skipped';
         else if (result !== 'skipped' || table[minute] !== 'succeeded') table[minute] = result;
       }
-      const failed = table.flatMap((it, minute) => (it === 'failed' ? tick(minute) : []));
+      const failed = table.flatMap((it, minute) =>
+        it === 'failed' || it === 'dropped' ? tick(minute) : [],
+      );
       expect(table.map((_, minute) => endingOf(outcomes, tick(minute)))).toEqual(table);
-      expect([...failedTicks(outcomes, timeline)]).toEqual(failed);
+      expect([...unrepairedTicks(outcomes, timeline)]).toEqual(failed);
       expect(unrepairedOf(outcomes)).toEqual({ ticks: failed.length, lastMs: failed.at(-1) });
       const changes = table.filter((it, minute) => it !== undefined && it !== table[minute - 1]);
       expect(outcomes.scheduled).toHaveLength(changes.length);

@@ -22,7 +22,7 @@ const GAUGES: readonly Gauge[] = [
   ],
   [
     'job_failing',
-    '1 if a tick has failed and has not been retried with success or skipped.',
+    '1 if a failed, dropped or missing tick needs a retry or a skip, or a tick is being retried.',
     ({ failing }) => Number(failing),
   ],
   [
@@ -88,8 +88,7 @@ export async function jobMetrics(state: State, viewer: Viewer): Promise<string> 
 
 /** Jobs with a problem go first, so that their alerts fire even if other jobs are left out. */
 function withinLimit(jobs: readonly JobStatus[]): readonly JobStatus[] {
-  const isHealthy = (job: JobStatus): boolean =>
-    job.problem === undefined && job.missingDates.length === 0;
+  const isHealthy = (job: JobStatus): boolean => job.problem === undefined;
   const ordered = [...jobs.filter((job) => !isHealthy(job)), ...jobs.filter(isHealthy)];
   let bytes = 0;
   const end = ordered.findIndex(({ name }) => {

@@ -1,16 +1,16 @@
 import type { State } from '@raftd/coordinator';
 import type { JobDetail, JobPage, JobRow } from '@raftd/dashboard';
 import {
-  failedTicks,
   fullHistory,
   HISTORY_SIZE,
-  jobCommand,
   type JobElection,
   type JobStatus,
   jobStatus,
   JobView,
+  openTicks,
   parseRequest,
   recordKey,
+  repairCommands,
   requestPrefix,
   type StoredKeys,
 } from '@raftd/jobs';
@@ -32,7 +32,7 @@ import { type ListQuery, PAGE_ROWS } from './list-query.js';
 /** How many history entries the list reads for each job. */
 const RECENT_ENTRIES = 14;
 const TICKS_SHOWN = 120;
-const FAILED_TICKS_SHOWN = 10;
+const OPEN_TICKS_SHOWN = 10;
 
 /** Lists the jobs whose name contains the search text, ignoring case. */
 export async function listJobs(query: ListQuery, problemsOnly = false): Promise<JobPage> {
@@ -46,7 +46,7 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
     if (!problemsOnly) return job;
     const status = jobStatus(name, record, electionOf(query, name), nowMs);
     failing += Number(status.failing);
-    return status.problem === undefined && status.missingDates.length === 0 ? undefined : job;
+    return status.problem === undefined ? undefined : job;
   });
   const firstKey = keyOf(from);
   const left = found.rows.filter(({ key }) => key >= firstKey);
@@ -102,14 +102,10 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
   if (job === undefined) return null;
   const keys = { ...storedKeys(state, job), requests };
   const view = new JobView(name, keys, electionOf(query, name), Date.now());
-  const { record, election, outcomes, timeline } = view;
-  const unrepaired = failedTicks(outcomes, timeline, record.clearedMs);
-  const failedTicksMs = await firstOf(unrepaired, FAILED_TICKS_SHOWN);
-  const failed = failedTicksMs.map((tickMs) => timeline.text(tickMs));
+  const { record, election, timeline } = view;
+  const openMs = await firstOf(openTicks(view, view.nowMs), OPEN_TICKS_SHOWN);
+  const open = openMs.map((tickMs) => timeline.text(tickMs));
   const ticks = await firstOf(view.ticks(), TICKS_SHOWN);
-  const missing = ticks.findLast(({ outcome }) => outcome === 'missing')?.date;
-  const commandsFor = (what: string | undefined): readonly string[] =>
-    what === undefined ? [] : ['retry', 'skip'].map((action) => jobCommand(action, name, what));
   const history = fullHistory(keys.history, record, election).slice(0, HISTORY_SIZE);
   const runs = history.filter((entry) => entry.type === 'run');
   const nameOf = workerNames(runs.map(({ worker, workerId }) => [worker, workerId]));
@@ -122,10 +118,9 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
       return { id, action, user, reason, ticks: ticksMs.length, firstTickMs: ticksMs[0] ?? 0 };
     }),
     ticks,
-    failedTicksMs,
-    failedTicks: failed,
-    failedCommands: commandsFor(failed.length > 1 ? '--all-failed' : failed[0]),
-    missingCommands: commandsFor(missing),
+    openTicks: open,
+    repairCommands:
+      open.length === 0 ? [] : repairCommands(name, open.length > 1 ? undefined : open[0]),
   };
 }
 

@@ -38,7 +38,7 @@ test.each([
     expect(logged('job_date_missing')).toEqual([expect.stringContaining('retry job 2026-01-02')]);
     expect((await listed(job))[1]).toBe('2026-01-02 missing');
     expect((await client.listJobs()).jobs).toMatchObject([
-      { state: 'idle', missingDates: ['2026-01-02'] },
+      { state: 'failing', unrepaired: 1, missingDates: ['2026-01-02'] },
     ]);
     await Promise.allSettled([1, 2].map(() => job.retry({ tick: '2026-01-02' })));
     await cluster.advance(1_000);
@@ -67,8 +67,10 @@ test.each(['applied', 'waiting'])(
   (state) =>
     withTestCluster({ nodes: 1 }, async (cluster) => {
       const { job, stop } = await change(cluster, LATE, '2026-01-02T16:00:00Z', EARLY, 0);
-      await expect(job.retry()).rejects.toThrow('to retry the missing date 2026-01-02, name it');
-      expect((await job.skip({ dryRun: true })).warning).toContain('not of the missing date');
+      expect((await job.retry({ dryRun: true })).ticksMs).toEqual([Date.UTC(2026, 0, 2) + 2]);
+      expect((await job.skip({ dryRun: true })).warning).toContain(
+        'not of the open tick 2026-01-02',
+      );
       if (state === 'waiting') await stop();
       await job.skip({ tick: '2026-01-02' });
       await cluster.advance(500);
@@ -184,8 +186,9 @@ test.each([
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const { job, dates } = await change(cluster, ...changes);
     const expectRefusals = async () => {
-      await expect(job.retry({ tick })).rejects.toThrow('may repeat the tick');
-      await expect(job.backfill({ from: tick })).rejects.toThrow('may repeat the tick');
+      await expect(job.retry({ tick })).rejects.toThrow('option force');
+      await expect(job.backfill({ from: tick })).rejects.toThrow('option force');
+      await expect(job.retry({ allFailed: true })).rejects.toThrow(/option force|no failed run/);
       const plan = await job.backfill({ from: tick, dryRun: true });
       expect(plan).toMatchObject({ ticksMs: [], warning: expect.stringContaining(tick) });
     };
@@ -217,7 +220,7 @@ test('another date of a repaired month runs only with force', () =>
     await job.retry({ tick: '2026-02-28' });
     await job.retry({ tick: '2026-03-01' });
     await cluster.advance(1_000);
-    await expect(job.retry({ tick })).rejects.toThrow('may repeat the tick 2026-03-01');
+    await expect(job.retry({ tick })).rejects.toThrow('has the tick 2026-03-01');
     expect(warning).toContain('2026-03-01 stays missing');
     await job.retry({ tick, force: true });
     await cluster.advance(1_000);
@@ -327,13 +330,11 @@ test('a skip or retry without a tick says what it chose and what it left', () =>
     const { job } = await threeNights(cluster, '2026-01-03', '2026-01-04');
     expect(await job.retry({ dryRun: true })).toMatchObject({
       ambiguous: true,
-      warning: expect.stringMatching(
-        /2026-01-04T03:00:00\+09:00, and not of the failed tick before/,
-      ),
+      warning: expect.stringMatching(/2026-01-04T03:00:00\+09:00, and not of the open tick before/),
     });
     expect((await job.skip({ tick: '2026-01-03' })).warning).toBeUndefined();
     expect((await job.skip()).warning).toContain(
-      'the next tick, 2026-01-05T03:00:00+09:00, and not of the failed tick 2026-01-04T03:00',
+      'the next tick, 2026-01-05T03:00:00+09:00, and not of the open tick 2026-01-04T03:00',
     );
     expect(await job.retry()).not.toHaveProperty('ambiguous');
   }));

@@ -35,13 +35,13 @@ test('an earlier failed tick does not hide that a run was interrupted', () =>
     await cluster.until(() => runs === 2);
     cluster.stop(client);
     const observed = (await cluster.connect()).job('job');
-    const named = async () => (await observed.show()).problem.match(/interrupted|needs a retry/g);
+    const named = async () => (await observed.show()).problem.match(/interrupted|job retry/g);
     await cluster.advance(3_000);
-    expect(await named()).toEqual(['interrupted', 'needs a retry']);
+    expect(await named()).toEqual(['interrupted', 'job retry']);
     await cluster.jump(DAY);
     await worker(cluster, job, DAILY);
     await cluster.until(() => runs === 3);
-    expect(await named()).toEqual(['interrupted', 'needs a retry']);
+    expect(await named()).toEqual(['interrupted', 'job retry']);
   }));
 
 test('a tick that kills its worker 10 times fails, and the next tick runs', () =>

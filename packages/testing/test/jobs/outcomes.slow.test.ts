@@ -101,7 +101,7 @@ test('a failed tick stays visible and can be retried after a backfill replaced t
       {
         state: 'failing',
         unrepaired: 1,
-        problem: expect.stringMatching(/01-01T02:00.* needs a retry/),
+        problem: expect.stringMatching(/01-01T02:00.* is open/),
       },
     ]);
     broken.clear();
@@ -357,7 +357,7 @@ test('a failed tick whose skip is waiting is not retried with the others', () =>
       ticksMs: [night(1)],
       warning: expect.not.stringContaining('more failed ticks'),
     });
-    const waiting = 'each of its failed ticks is already waiting to run or to be skipped';
+    const waiting = 'each of its open ticks is already waiting to run or to be skipped';
     await expect(job.retry({ allFailed: true })).rejects.toThrow(waiting);
     await expect(job.skip({ allFailed: true })).rejects.toThrow(waiting);
     await job.resume();

@@ -1,5 +1,4 @@
 import { type Client, RaftdError } from '@raftd/client';
-import { missingText } from '@raftd/jobs';
 import type { StatusDocument } from '@raftd/monitor';
 
 import type { Finding } from './checks.js';
@@ -26,11 +25,10 @@ export async function jobFindings(
     const detail = `not checked: ${error.message}`;
     if (jobs === undefined) return [{ check: 'jobs', ...warning, detail, remedy: UNREAD_REMEDY }];
   }
-  const problems = jobs.flatMap(({ name, problem, warning: zone, lastRun, missingDates }) => {
+  const problems = jobs.flatMap(({ name, problem, warning: zone, lastRun }) => {
     const isSkipped = lastRun?.result === 'skipped';
     const text = problem ?? (isSkipped ? 'the last tick was skipped' : undefined);
-    const missing = missingDates.length === 0 ? undefined : missingText(name, missingDates);
-    const found = [text, zone, missing].filter((it) => it !== undefined);
+    const found = [text, zone].filter((it) => it !== undefined);
     return found.map((it) => ({ name, detail: `${name}: ${it}` }));
   });
   const remedy = remedyFor(problems.map(({ name }) => name));

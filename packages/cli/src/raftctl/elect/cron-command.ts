@@ -15,9 +15,9 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .addOption(
       choiceOption(
         '--missed <POLICY>',
-        'which missed runs to start after an outage',
+        'which missed runs to start after an outage (default: the latest; dates without a run stay open)',
         MISSED,
-      ).default('latest'),
+      ),
     )
     .option(
       '--late <DURATION>',

@@ -8,7 +8,7 @@ import type {
   JobTick,
 } from '@raftd/client';
 
-import { missingText, tickText, type Zones } from '@raftd/jobs';
+import { tickText, type Zones } from '@raftd/jobs';
 import { workerNames } from '@raftd/protocol';
 import type { Cell, Table } from '../output/table.js';
 
@@ -19,7 +19,7 @@ export function isoTime(timeMs: number): string {
 const optionalTime = (zones: Zones, timeMs: number | undefined): Cell =>
   timeMs && tickText(zones, timeMs);
 
-const TIME_FIELD = /^(at|ticks|unknown|\w+At|\w+From)Ms$/;
+const TIME_FIELD = /^(at|ticks|unknown|\w+At|\w+From|\w+Through)Ms$/;
 
 /** Turns `NAMEMs` points in time into ISO 8601 text under `NAME`, and undefined into null. */
 export function jsonOf(value: unknown): unknown {
@@ -36,9 +36,9 @@ export function jsonOf(value: unknown): unknown {
 
 export function jobsTable(jobs: readonly JobStatus[]): Table {
   const headings = ['JOB', 'STATE', 'SCHEDULE', 'LAST RESULT', 'LAST TICK', 'NEXT RUN', 'WORKER'];
-  const hasMissing = jobs.some(({ missingDates }) => missingDates.length > 0);
+  const hasOpen = jobs.some(({ unrepaired }) => unrepaired > 0);
   return {
-    headings: hasMissing ? [...headings, 'MISSING'] : headings,
+    headings: hasOpen ? [...headings, 'OPEN'] : headings,
     rows: jobs.map((job) => [
       job.name,
       job.state,
@@ -48,20 +48,19 @@ export function jobsTable(jobs: readonly JobStatus[]): Table {
         optionalTime([{ timezone: job.timezone ?? 'UTC' }], timeMs),
       ),
       job.worker ?? undefined,
-      ...(hasMissing ? [job.missingDates.join() || undefined] : []),
+      ...(hasOpen ? [job.unrepaired || undefined] : []),
     ]),
   };
 }
 
 export function jobTables(job: JobDetail): readonly Table[] {
-  const { schedules: zones, missingDates } = job;
+  const { schedules: zones } = job;
   const summary = (run: JobRun | undefined): Cell =>
     run && `${tickText(zones, run.scheduledAtMs)}, attempt ${run.attempt} on ${run.worker}`;
   const facts = {
     state: job.state,
     problem: job.problem,
     ...(job.warning !== undefined && { warning: job.warning }),
-    ...(missingDates.length > 0 && { missing: missingText(job.name, missingDates) }),
     schedule: job.cron && `${job.description}: ${job.cron}`,
     'next run': optionalTime(zones, job.nextRunAtMs),
     leader: job.worker ?? undefined,
@@ -71,7 +70,7 @@ export function jobTables(job: JobDetail): readonly Table[] {
     'last result': job.lastResult,
     'last success': optionalTime(zones, job.lastSuccessAtMs),
     ticks: `${job.completed} completed, ${job.failed} failed`,
-    unrepaired:
+    'open ticks':
       job.unrepairedAtMs && `${job.unrepaired}, the latest ${tickText(zones, job.unrepairedAtMs)}`,
   };
   const overview = { headings: ['JOB', job.name], rows: Object.entries(facts) };
@@ -82,8 +81,11 @@ export function jobTables(job: JobDetail): readonly Table[] {
   return job.requests.length === 0 ? [overview] : [overview, requests];
 }
 
-export function describeRequest({ action, ticksMs }: JobRequest, zones: Zones): string {
+export function describeRequest(request: JobRequest, zones: Zones): string {
+  const { action, ticksMs, openThroughMs } = request;
   const times = ticksMs.map((ms) => tickText(zones, ms));
+  if (openThroughMs !== undefined)
+    return `${action} all open ticks, ${times[0]} to ${tickText(zones, openThroughMs)}`;
   if (times.length === 1) return `${action} ${times[0]}`;
   return `${action} ${times.length} ticks, ${times[0]} to ${times.at(-1)}`;
 }
@@ -101,13 +103,14 @@ export function ticksTable(ticks: readonly JobTick[]): Table {
 }
 
 export function dryRunTable(requested: JobRequested, zones: Zones): Table {
-  const { action, ticksMs, unknownMs, leftOut } = requested;
+  const { action, ticksMs, unknownMs, leftOut, openThroughMs } = requested;
   const verb = action === 'skip' ? 'skip' : 'run';
   const plans = [
     ...ticksMs.map(
       (ms) => [ms, unknownMs.includes(ms) ? 'run; may have run before' : verb] as const,
     ),
     ...leftOut.map((it) => [it.scheduledAtMs, `leave out: ${it.outcome}`] as const),
+    ...(openThroughMs ? [[openThroughMs, `${verb}, like all open ticks before it`] as const] : []),
   ];
   plans.sort(([one], [other]) => one - other);
   return {
@@ -138,7 +141,16 @@ export function historyTable(entries: readonly JobHistoryEntry[], zones: Zones):
       const took = endedAtMs && `${((endedAtMs - startedAtMs) / 1_000).toFixed(1)}s`;
       const [tick, started] = [tickText(zones, scheduledAtMs), tickText(zones, startedAtMs)];
       const name = nameOf(worker, entry.workerId);
-      return [tick, attempt, result, started, took, name, token, detailOf(entry, zones)];
+      return [
+        tick,
+        attempt,
+        entry.isOpen ? 'dropped' : result,
+        started,
+        took,
+        name,
+        token,
+        detailOf(entry, zones),
+      ];
     }),
   };
 }

@@ -1,11 +1,11 @@
 import {
   isDateSkipped,
-  iso,
   type JobRequest,
   neverRanText,
   unfinishedTicks,
   type StoredRequest,
   type Unfinished,
+  whyPeriodIsTaken,
 } from '@raftd/jobs';
 import { retryDelayMs } from '../../calls/back-off.js';
 import { pause, withEitherSignal } from '../../time/waiting.js';
@@ -15,7 +15,7 @@ import { AttemptRecorder, type StartedAttempt } from './attempt-recorder.js';
 import * as blocking from './blocked-attempts.js';
 import { DeploymentWatch } from './deployment.js';
 import { Isolation, isolationOf } from './crash-isolation.js';
-import { notifySkipped, runStart, skippedRun } from './history-entries.js';
+import { leaveOut, passOver, runStart, type SkipOrigin } from './history-entries.js';
 import type { LeaderContext } from './leader-context.js';
 import {
   chooseTick,
@@ -120,14 +120,26 @@ class JobLeader {
       await store.save(requests.movePast(tick));
       return 'continue';
     }
-    const isGivenUp = request === undefined && isDateSkipped(store, tick.scheduledAtMs);
-    const skip =
-      requests.skipOf(tick) ?? (isGivenUp ? { reason: 'its date was skipped' } : undefined);
-    if (skip === undefined) return this.#startUnlessBlocking(tick, request, nowMs);
-    const run = skippedRun(runStart(context, tick, request, nowMs), skip);
-    await store.save(requests.movePast(tick), [run]);
-    notifySkipped(context, tick.scheduledAtMs);
+    const reason = this.#whyLeftOut(tick, request);
+    if (reason === undefined) return this.#startUnlessBlocking(tick, request, nowMs);
+    await leaveOut(
+      context,
+      runStart(context, tick, request, nowMs),
+      reason,
+      requests.movePast(tick),
+    );
     return 'continue';
+  }
+
+  /** The operator's skip of this tick, or another reason why it must not run. */
+  #whyLeftOut(tick: Unfinished, request?: JobRequest): SkipOrigin | string | undefined {
+    const { store } = this.#context;
+    const isGivenUp = request === undefined && isDateSkipped(store, tick.scheduledAtMs);
+    return (
+      this.#requests.skipOf(tick) ??
+      (isGivenUp ? { reason: 'its date was skipped' } : undefined) ??
+      (request?.force === true ? undefined : whyPeriodIsTaken(store, tick.scheduledAtMs))
+    );
   }
 
   /** The time until an unfinished tick may have its next attempt. */
@@ -172,20 +184,11 @@ class JobLeader {
   /** Records the due ticks that the `missed` policy skips, and returns the one to run. */
   async #scheduled(nextMs: number, nowMs: number): Promise<Unfinished | 'again'> {
     const { plan, store } = this.#context;
-    const { missed, lateMs } = plan;
-    const { timeline } = store;
-    const policy = { missed, lateMs: lateMs + store.inheritedDelayMs(nextMs) };
-    const due = dueTicks(store, policy, nextMs, nowMs);
-    const { tick = 'again', skipThroughMs: lastMs } = due;
-    if (lastMs === undefined) return tick;
-    const isLate = tick === 'again';
-    const start = runStart(this.#context, newTick(lastMs), undefined, nowMs);
-    const reason = isLate ? `more than ${lateMs} ms late` : 'a later tick was due';
-    const skippedFromMs = lastMs === nextMs ? undefined : nextMs;
-    const run = { type: 'run', ...start, result: 'skipped', endedAtMs: nowMs } as const;
-    await store.save({ record: { tick: iso(lastMs) } }, [{ ...run, reason, skippedFromMs }]);
-    const ticks = [...new Set([nextMs, lastMs])].map((ms) => timeline.text(ms)).join(' to ');
-    plan.notify(isLate ? 'warn' : 'info', 'job_skipped', `skipped ${ticks}: ${reason}`);
+    const lateMs = plan.lateMs + store.inheritedDelayMs(nextMs);
+    const isLeftOut = (tickMs: number): boolean => this.#whyLeftOut(newTick(tickMs)) !== undefined;
+    const policy = { missed: plan.missed, lateMs, isLeftOut };
+    const { tick = 'again', passed } = dueTicks(store, policy, nextMs, nowMs);
+    if (passed !== undefined) await passOver(this.#context, nextMs, passed, nowMs);
     // Keep the chosen tick, because choosing again could skip a fast schedule forever.
     return tick;
   }

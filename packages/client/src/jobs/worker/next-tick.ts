@@ -8,6 +8,7 @@ import {
   type JobRecord,
   type JobRequest,
   type LeaderState,
+  missingBetween,
   unfinishedTicks,
   type StoredRequest,
   ticksLeft,
@@ -74,30 +75,65 @@ export function newTick(scheduledAtMs: number, attempt = 0): Unfinished {
   return { scheduledAtMs, attempt, failures: 0, crashes: 0 };
 }
 
-/** Which of the due ticks to run, and which to skip. */
+/** The most ticks that one step drops, because each needs a search of the cron expression. */
+const DROPPED_MAX = 200;
+
+/** Which of the due ticks to run, and which to pass over first. */
 export interface DueTicks {
-  /** The tick to run. Undefined if even the latest one is too late. */
-  readonly tick?: Unfinished;
-  /** Set if the due ticks up to this one are skipped. */
-  readonly skipThroughMs?: number;
+  /** The tick to run. Undefined if the leader has to choose again. */
+  readonly tick?: Unfinished | undefined;
+  /** `late` and `overtaken` give up the due ticks up to `throughMs`. `dropped` leaves them open. */
+  readonly passed?: { readonly why: 'late' | 'overtaken' | 'dropped'; readonly throughMs: number };
+}
+
+export interface DuePolicy extends Pick<Plan, 'missed' | 'lateMs'> {
+  /** Whether the tick is not to run anyway, as after a request to skip it. */
+  readonly isLeftOut: (tickMs: number) => boolean;
 }
 
 /** Applies the `missed` policy to the ticks from `nextMs` until now. */
 export function dueTicks(
-  { timeline, record, outcomes }: LeaderState,
-  { missed, lateMs }: Pick<Plan, 'missed' | 'lateMs'>,
+  state: LeaderState,
+  policy: DuePolicy,
   nextMs: number,
   nowMs: number,
 ): DueTicks {
+  const { timeline, record, outcomes } = state;
+  const { missed, lateMs } = policy;
   // A request has finished this tick, so the schedule only has to move past it.
   if (endingOf(outcomes, nextMs) !== undefined) return { tick: newTick(nextMs) };
   const latest = (timeMs: number): number => Math.max(nextMs, timeline.latest(timeMs) ?? nextMs);
   const tickMs = missed === 'all' ? nextMs : latest(nowMs);
-  if (missed === 'skip' && nowMs - tickMs > lateMs) return { skipThroughMs: tickMs };
+  if (missed === 'skip' && nowMs - tickMs > lateMs)
+    return { passed: { why: 'late', throughMs: tickMs } };
   // A request may have started the tick.
   const started = unfinishedTicks(record).find(({ scheduledAtMs }) => scheduledAtMs === tickMs);
   const tick = newTick(tickMs, started?.attempt);
-  return tickMs === nextMs ? { tick } : { tick, skipThroughMs: latest(tickMs - 1) };
+  if (tickMs === nextMs) return { tick };
+  // By default, the expression decides, so the ticks of each schedule are passed by themselves.
+  const period = missed === undefined ? timeline.periodAt(nextMs) : undefined;
+  const throughMs = latest(Math.min(tickMs - 1, period?.throughMs ?? Infinity));
+  if (period?.calendar.isOncePerDate) return droppedTicks(state, policy, nextMs, throughMs);
+  const isNext = timeline.after(throughMs) === tickMs;
+  return { tick: isNext ? tick : undefined, passed: { why: 'overtaken', throughMs } };
+}
+
+/** Drops consecutive ticks. It stops before a missing date, which the next write then finds. */
+function droppedTicks(
+  { timeline, outcomes }: LeaderState,
+  { isLeftOut }: DuePolicy,
+  firstMs: number,
+  lastMs: number,
+): DueTicks {
+  if (isLeftOut(firstMs)) return { tick: newTick(firstMs) };
+  let throughMs = firstMs;
+  for (let count = 1; count < DROPPED_MAX && throughMs < lastMs; count += 1) {
+    const ms = timeline.after(throughMs) ?? lastMs;
+    if (endingOf(outcomes, ms) !== undefined || isLeftOut(ms)) break;
+    if (missingBetween(timeline, throughMs, ms).length > 0) break;
+    throughMs = ms;
+  }
+  return { passed: { why: 'dropped', throughMs } };
 }
 
 /** The attempts that a requested tick has had, so that a repeated run is never attempt 1. */
@@ -114,7 +150,7 @@ export function earlierAttempts(
   const ending = endingOf(outcomes, tickMs);
   const isRepeat = ending === 'failed' || ending === 'succeeded';
   const isDate = dayOfDateTick(timeline.schedules, tickMs) !== undefined;
-  const isNew = ending === undefined && isDate;
+  const isNew = ending === 'dropped' || (ending === undefined && isDate);
   const isRetry = action === 'retry' && attempts.length === 0 && !isNew;
   return Math.max(isRepeat || isRetry ? 1 : 0, ...attempts);
 }

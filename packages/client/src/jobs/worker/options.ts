@@ -21,9 +21,10 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   /** An IANA time zone. Default: UTC, with a warning if the worker's own zone gives other times. */
   readonly timezone?: string | undefined;
   /**
-   * How to handle runs that were missed during an outage or a long job. `latest` (default) runs
-   * only the most recent one, and `all` runs each in order. `skip` runs the most recent one only if
-   * it is at most `lateMs` overdue. A run that was interrupted is repeated under every policy.
+   * How to handle runs that were missed during an outage or a long job. `latest` runs only the most
+   * recent one, and `all` runs each in order. `skip` runs the most recent one only if it is at most
+   * `lateMs` overdue. The default is like `latest`, but an earlier tick that is the only one of its
+   * date stays open for an operator. A run that was interrupted is repeated under every policy.
    */
   readonly missed?: MissedPolicy | undefined;
   /** With `missed: 'skip'`, how long after its scheduled time a run may start. Default: 30,000. */
@@ -49,7 +50,7 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   /**
    * For a job whose next run makes up for a failed one. A success then ends the state `failing` for
    * all earlier ticks. Those keep their outcome, and can still be retried. Default: false, so the
-   * job is `failing` until each failed tick is retried or skipped.
+   * job is `failing` until each open tick is retried or skipped.
    */
   readonly clearOnSuccess?: boolean | undefined;
   /** Called for each attempt that throws or times out. Default: a process warning. */
@@ -110,7 +111,7 @@ export interface Plan {
   readonly calendar: Calendar;
   /** Why the schedule may not do what its author expects. */
   readonly warnings: readonly string[];
-  readonly missed: MissedPolicy;
+  readonly missed: MissedPolicy | undefined;
   readonly lateMs: number;
   readonly retries: number;
   readonly runTimeoutMs: number | undefined;
@@ -139,7 +140,7 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
   const {
     cron,
     timezone,
-    missed = 'latest',
+    missed,
     lateMs = 30_000,
     retries = 0,
     runTimeoutMs,

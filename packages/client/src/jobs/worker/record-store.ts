@@ -3,8 +3,6 @@ import {
   coveredStateOf,
   encodeOutcomes,
   encodeRequest,
-  endingOf,
-  failedTicks,
   historyKey,
   isMissingTick,
   iso,
@@ -21,16 +19,18 @@ import {
   outcomesKey,
   recentSchedules,
   recordKey,
+  repairText,
   rewound,
   schedulesKey,
   type StoredRequest,
   Timeline,
-  unrepairedOf,
+  unrepairedTicks,
   upToDate,
   withAllSchedules,
   withEntry,
   withUnfinished,
   withSchedule,
+  withSummary,
 } from '@raftd/jobs';
 import type { Leadership } from '../../elections/leadership.js';
 import { RaftdError } from '../../base/errors.js';
@@ -56,8 +56,6 @@ const RECORD_BYTES_STEP = 512;
 const OUTCOMES_BYTES_STEP = 256;
 const ERROR_BYTES_MAX = 1_000;
 const LAST_ERROR_BYTES_MAX = 160;
-/** How many missing dates the record lists. */
-const MISSING_MAX = 5;
 const QUOTA_RETRY_MS = 1_000;
 
 /** Reads and writes a job's record, outcomes and history, with the leader's fencing token. */
@@ -69,7 +67,6 @@ export class JobStore {
   /** The record's key as last read or written. The next write compares against it. */
   #stored: Pick<KeyValue, 'modRevision' | 'value'> | undefined;
   #record: JobRecord = { tick: '', ...NO_COUNTS };
-  /** Which of the job's ticks succeeded, failed or were skipped. */
   #outcomes: Outcomes = { sinceMs: 0, scheduled: [], triggered: [], seen: undefined };
   /** Whether the stored outcomes are behind `#outcomes`. */
   #hasNewOutcomes = false;
@@ -95,7 +92,7 @@ export class JobStore {
     return this.#record;
   }
 
-  /** Which of the job's ticks succeeded, failed or were skipped. */
+  /** How the job's ticks have ended. */
   get outcomes(): Outcomes {
     return this.#outcomes;
   }
@@ -138,7 +135,8 @@ export class JobStore {
     this.#hasOnlyTotals = stored !== undefined && isReset;
     // A record that was written by hand may have replaced one that has a history.
     const { nextId = (history[0]?.id ?? -1) + 1 } = record;
-    this.#record = { ...record, nextId, ...withUnfinished(unfinishedTicks(record)) };
+    const missingMs = isReset ? outcomes?.missingMs : record.missingMs;
+    this.#record = { ...record, nextId, missingMs, ...withUnfinished(unfinishedTicks(record)) };
     const timeline = this.timelineOf({ schedules: record.schedules ?? [{ cron, timezone }] });
     this.#outcomes = upToDate(outcomes, record, history, timeline);
     const { doneMs } = coveredStateOf(record);
@@ -181,12 +179,10 @@ export class JobStore {
     const last = entries.findLast((entry) => entry.type === 'run');
     const outcomes = entries.reduce((all, it) => withEntry(all, timeline, it), this.#outcomes);
     const record: JobRecord = {
-      ...changed,
+      ...withSummary({ ...changed, missingMs: this.#missing(changed) }, outcomes),
       nextMs: this.#nextAfter(tick, timeline) ?? null,
       written: { token: String(this.#leadership.token), completed, failed, outcomes: true },
       nextId: nextId + entries.length,
-      unrepaired: unrepairedOf(outcomes, changed.clearedMs),
-      missingMs: this.#missing(changed, outcomes),
       ...(last && {
         last: shortened({ ...last, reason: undefined, frame: undefined }, LAST_ERROR_BYTES_MAX),
       }),
@@ -195,7 +191,8 @@ export class JobStore {
     const history = entries.map((entry) => put(historyKey(name, entry.id), JSON.stringify(entry)));
     const lasting: TxnOperation[] = [];
     if (this.#hasNewOutcomes || entries.length > 0) {
-      const json = encodeOutcomes({ ...outcomes, seen: coveredStateOf(record) });
+      const { missingMs } = record;
+      const json = encodeOutcomes({ ...outcomes, missingMs, seen: coveredStateOf(record) });
       lasting.push(put(outcomesKey(name), json.padEnd(roundUp(json.length, OUTCOMES_BYTES_STEP))));
     }
     const schedules = JSON.stringify(record.schedules);
@@ -209,24 +206,24 @@ export class JobStore {
     this.#record = record;
     this.#outcomes = outcomes;
     for (const tickMs of record.missingMs ?? []) {
-      const text = missingText(name, [timeline.dateOf(tickMs)]);
-      if (!known.includes(tickMs)) this.#plan.notify('warn', 'job_date_missing', text);
+      if (known.includes(tickMs)) continue;
+      const date = timeline.dateOf(tickMs);
+      const text = `${missingText([date])}; ${repairText(name, date)}`;
+      this.#plan.notify('warn', 'job_date_missing', text);
     }
   }
 
   /** Looks for missing dates whenever the schedule moves on or changes. */
-  #missing(record: JobRecord, outcomes: Outcomes): readonly number[] | undefined {
+  #missing(record: JobRecord): readonly number[] {
     const { tick, schedules, missingMs = [] } = record;
+    if (!this.#hasNewOutcomes && tick === this.#record.tick) return missingMs;
     const timeline = this.timelineOf(record);
-    let found = missingMs;
-    if (this.#hasNewOutcomes || tick !== this.#record.tick) {
-      const doneMs = Date.parse(tick);
-      const times = new Set([doneMs, Math.max(doneMs, schedules?.at(-1)?.sinceMs ?? 0)]);
-      const added = [...times].flatMap((timeMs) => missingAround(timeline, timeMs));
-      found = [...new Set([...missingMs.filter((ms) => isMissingTick(timeline, ms)), ...added])];
-    }
-    const open = found.filter((ms) => endingOf(outcomes, ms) === undefined);
-    return open.length === 0 ? undefined : open.slice(-MISSING_MAX);
+    const doneMs = Date.parse(tick);
+    const times = new Set([doneMs, Math.max(doneMs, schedules?.at(-1)?.sinceMs ?? 0)]);
+    const added = [...times].flatMap((timeMs) => missingAround(timeline, timeMs));
+    // Only a new leader changes the schedule, which can give a missing date its tick again.
+    const kept = missingMs.filter((ms) => !this.#hasNewOutcomes || isMissingTick(timeline, ms));
+    return [...new Set([...kept, ...added])];
   }
 
   /**
@@ -320,11 +317,11 @@ export class JobStore {
 }
 
 function withRecentSchedules(record: JobRecord, outcomes: Outcomes, timeline: Timeline): JobRecord {
-  // A failed or missing tick needs the schedule of its time to keep its date in a retry.
-  const [failedMs = Infinity] = failedTicks(outcomes, timeline);
+  // An open tick needs the schedule of its time to keep its date in a retry.
+  const [openMs = Infinity] = unrepairedTicks(outcomes, timeline);
   const neededMs = Math.min(
     Date.parse(record.tick),
-    ...[failedMs, ...(record.missingMs ?? [])].map((ms) => ms - 1),
+    ...[openMs, ...(record.missingMs ?? [])].map((ms) => ms - 1),
   );
   return { ...record, schedules: recentSchedules(timeline.schedules, neededMs) };
 }

@@ -1,6 +1,9 @@
 import {
   type Change,
+  coveredStateOf,
   finished,
+  JobView,
+  nextOpenTicks,
   unfinishedTicks,
   requestPrefix,
   skipOf,
@@ -75,7 +78,7 @@ export class RequestTracker {
   }
 
   /**
-   * Skips failed ticks, and forgets requests that are finished or canceled. Returns false if there
+   * Skips open ticks, and forgets requests that are finished or canceled. Returns false if there
    * was nothing to do.
    */
   async tidy(nowMs: number): Promise<boolean> {
@@ -83,6 +86,12 @@ export class RequestTracker {
     const { record } = store;
     const requests = this.#read;
     const open = unfinishedTicks(record);
+    for (const request of requests) {
+      // The last tick's end would delete the request.
+      const leftMs = request.action === 'skip' ? undefined : ticksLeft(record, request);
+      if (leftMs && leftMs.length <= 1 && (await this.#listMore(request, leftMs, nowMs)))
+        return true;
+    }
     const isWanted = ({ request, scheduledAtMs }: Unfinished): boolean =>
       request === undefined ||
       requests.some((it) => it.id === request && ticksLeft(record, it)[0] === scheduledAtMs);
@@ -99,16 +108,40 @@ export class RequestTracker {
     return false;
   }
 
+  /** Adds the next ticks to a request for all open ones. Returns false if it changed nothing. */
+  async #listMore(
+    request: StoredRequest,
+    leftMs: readonly number[],
+    nowMs: number,
+  ): Promise<boolean> {
+    if (request.openThroughMs === undefined) return false;
+    const { plan, store } = this.#context;
+    const { record } = store;
+    const outcomes = { ...store.outcomes, seen: coveredStateOf(record) };
+    const keys = { record, outcomes, history: [], requests: this.#read };
+    const view = new JobView(plan.name, keys, undefined, nowMs);
+    const next = nextOpenTicks(
+      view,
+      request.action,
+      Math.max(...request.ticksMs),
+      request.openThroughMs,
+    );
+    const ticksMs = [...leftMs, ...next.ticksMs];
+    if (ticksMs.length === 0) return false;
+    await store.save({ request: { ...request, ticksMs, openThroughMs: next.openThroughMs } });
+    return true;
+  }
+
   /**
-   * Marks the failed ticks of a skip request as skipped, or deletes the request if nothing is left
+   * Marks the open ticks of a skip request as skipped, or deletes the request if nothing is left
    * to skip. Returns false if the request has to wait and nothing was changed.
    */
   async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
     const context = this.#context;
     const { store, plan, leadership } = context;
-    const { failedMs, isWaiting, whyIneffective } = skipState(skip, this.#read, store);
-    if (failedMs.length > 0) {
-      const entries = failedMs
+    const { openMs, isWaiting, whyIneffective } = skipState(skip, this.#read, store);
+    if (openMs.length > 0) {
+      const entries = openMs
         .slice(0, BATCH_MAX)
         .map((tickMs) => skippedRun(runStart(context, newTick(tickMs), undefined, nowMs), skip));
       await store.save({}, entries);
@@ -116,6 +149,7 @@ export class RequestTracker {
       return true;
     }
     if (isWaiting) return false;
+    if (await this.#listMore(skip, [], nowMs)) return true;
     const note = { type: 'skip-void', atMs: nowMs, worker: leadership.candidate } as const;
     const notes: NewEntry[] =
       whyIneffective === undefined ? [] : [{ ...note, text: whyIneffective }];

@@ -74,11 +74,11 @@ const REQUESTED = { ...newTick(at(10), 2), request: 1 };
 test.each([
   ['all', 13, {}, { tick: newTick(at(10)) }],
   ['latest', 10.75, {}, { tick: newTick(at(10)) }],
-  ['latest', 13.75, {}, { tick: newTick(at(13)), skipThroughMs: at(12) }],
+  ['latest', 13.75, {}, { tick: newTick(at(13)), passed: { why: 'overtaken', throughMs: at(12) } }],
   ['skip', 10.5, {}, { tick: newTick(at(10)) }],
-  ['skip', 10.75, {}, { skipThroughMs: at(10) }],
-  ['skip', 13.5, {}, { tick: newTick(at(13)), skipThroughMs: at(12) }],
-  ['skip', 13.75, {}, { skipThroughMs: at(13) }],
+  ['skip', 10.75, {}, { passed: { why: 'late', throughMs: at(10) } }],
+  ['skip', 13.5, {}, { tick: newTick(at(13)), passed: { why: 'overtaken', throughMs: at(12) } }],
+  ['skip', 13.75, {}, { passed: { why: 'late', throughMs: at(13) } }],
   ['skip', 13.75, { result: 'succeeded' }, { tick: newTick(at(10)) }],
   ['all', 10, { open: REQUESTED }, { tick: newTick(at(10), 2) }],
 ])('the due ticks with missed: %s at minute %d, given %j', (missed, minute, given, expected) => {
