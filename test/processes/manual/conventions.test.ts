@@ -17,11 +17,9 @@ test('every signal handler in the manual takes SIGINT and SIGTERM, also a second
   expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
 });
 
-test('a guide that raises blockedMaxMs gives the matching idleTimeoutMs', () => {
-  for (const page of ['from-cron', 'frameworks', 'jobs', 'ttl'].map((it) =>
-    docsPage(`guides/${it}`),
-  ))
-    expect(page).toContain(`idleTimeoutMs: ${/blockedMaxMs: ([\d_]+)/.exec(page)[1]}`);
+test('the guide that raises blockedMaxMs gives the matching idleTimeoutMs', () => {
+  const page = docsPage('guides/ttl');
+  expect(page).toContain(`idleTimeoutMs: ${/blockedMaxMs: ([\d_]+)/.exec(page)[1]}`);
 });
 
 test("the NestJS guide's logger prints the module's warning", () => {

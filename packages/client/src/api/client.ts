@@ -268,9 +268,9 @@ export class Client {
   }
 
   #recipeHost(): RecipeHost {
-    const { requests, holdings, outage, ports, metrics, router } = this.#core;
+    const { requests, holdings, outage, ports, metrics, router, attempts } = this.#core;
     const hasLeader = (): boolean => router.leader() !== undefined;
-    return { client: this, requests, holdings, outage, ports, metrics, hasLeader };
+    return { client: this, requests, holdings, outage, ports, metrics, attempts, hasLeader };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -41,14 +41,15 @@ export interface ConnectOptions extends SecurityOptions {
   /** Maximum size of pending calls; more fail with TOO_MANY_REQUESTS. Default: 128 MiB. */
   readonly pendingBytesMax?: number | undefined;
   /**
-   * Which thread renews leases. With `main` (default), the event loop must not block for more than
-   * about half a TTL, or a tenth for blocks in a row. `worker` uses a separate thread and
-   * connection.
+   * Which thread renews leases. With `main`, the event loop must not block for more than about half
+   * a TTL, or a tenth for blocks in a row. `worker` uses a separate thread and connection. Default:
+   * the main thread, and a separate one for a job's attempt while the event loop is blocked.
    */
   readonly keepAlive?: 'main' | 'worker' | undefined;
   /**
    * How long the keep-alive thread renews leases while the main thread is blocked. Failover from a
-   * hung process takes this much longer. Default: 5,000.
+   * hung process takes this much longer. Default: 5,000 with `keepAlive: 'worker'`, and otherwise an
+   * hour. Without `keepAlive`, a job's `runTimeoutMs` replaces this limit.
    */
   readonly blockedMaxMs?: number | undefined;
   /** The default display name in elections and locks. Default: the host name. */
@@ -62,6 +63,8 @@ export type ConnectTarget =
   | { readonly endpoints: string | readonly string[] };
 
 const CONNECT_TIMEOUT_MS = 10_000;
+/** The default of `blockedMaxMs` with `keepAlive: 'worker'`. */
+const WORKER_BLOCKED_MAX_MS = 5_000;
 
 /** Like `connect`, but with injected clocks, timers and sockets, for simulators and tests. */
 export async function connectWith(
@@ -122,9 +125,9 @@ function checkTarget(target: object, options: ConnectOptions): void {
 }
 
 function keeping(ports: ClientPorts, options: ConnectOptions): ClientPorts {
-  const { keepAlive = 'main', blockedMaxMs } = options;
+  const { keepAlive, blockedMaxMs } = options;
   if (keepAlive === 'main') return { ...ports, startKeeper: undefined };
-  if (ports.startKeeper === undefined) {
+  if (keepAlive === 'worker' && ports.startKeeper === undefined) {
     throw invalidArgument(
       'keepAlive',
       'cannot be "worker", because this client cannot start threads',
@@ -135,7 +138,8 @@ function keeping(ports: ClientPorts, options: ConnectOptions): ClientPorts {
 }
 
 function coreOptions(options: ConnectOptions): CoreOptions {
-  const defaults = DEFAULT_CORE_OPTIONS;
+  const worker = { threadRenews: 'all', blockedMaxMs: WORKER_BLOCKED_MAX_MS } as const;
+  const defaults = { ...DEFAULT_CORE_OPTIONS, ...(options.keepAlive === 'worker' && worker) };
   return {
     ...defaults,
     timeoutMs: options.callTimeoutMs ?? defaults.timeoutMs,

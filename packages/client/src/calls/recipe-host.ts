@@ -5,6 +5,7 @@ import type { Election } from '../elections/election.js';
 import type { Lock } from '../locks/lock.js';
 import type { Holdings } from '../base/holdings.js';
 import type { Group } from '../groups/group.js';
+import type { AttemptKeepAlive } from '../keep-alive-thread/attempt-keep-alive.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { KeyRange } from '../keys/keys.js';
 import type { PutOptions } from '../keys/kv.js';
@@ -40,6 +41,7 @@ export interface RecipeHost {
   readonly requests: Caller;
   readonly holdings: Holdings;
   readonly outage: OutageWarning;
+  readonly attempts: AttemptKeepAlive | undefined;
   readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'random' | 'randomId' | 'process'>;
   /** Whether the client is connected to a Raft leader. */
   hasLeader(): boolean;

@@ -28,6 +28,8 @@ export interface CoreOptions {
    * cluster cannot block it.
    */
   readonly requestedLeases: { readonly min: number; readonly perMsMax: number };
+  /** Which leases the keep-alive thread renews, if the client can start one. */
+  readonly threadRenews: 'all' | 'attempts';
   readonly blockedMaxMs: number;
   readonly label: string;
   /** Whether `connect` returns without waiting for a connection. */
@@ -45,6 +47,7 @@ export const DEFAULT_CORE_OPTIONS: CoreOptions = {
   unansweredBytesMax: 4 * 1024 * 1024,
   renewals: { shareMax: 0.12 },
   requestedLeases: { min: 8, perMsMax: 0.1 },
-  blockedMaxMs: 5_000,
+  threadRenews: 'attempts',
+  blockedMaxMs: 3_600_000,
   label: 'client',
 };

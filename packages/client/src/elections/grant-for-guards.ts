@@ -2,6 +2,7 @@ import { query } from '../calls/typed-calls.js';
 import type { LeaseContext } from '../core/contexts.js';
 import { isInvoluntary } from '../base/endings.js';
 import { GRANT_VIEW, type WriteGuard } from '../keys/guards.js';
+import type { HeldLease } from '../leases/held-lease.js';
 import type { Grant } from './grant.js';
 
 interface Successor {
@@ -20,6 +21,7 @@ export interface CountChange extends Successor {
 /** What a fencing guard must know of a grant besides its token. */
 export interface GrantView {
   readonly isShared: boolean;
+  readonly lease: HeldLease;
   /** If this lock was acquired together with others, all locks of that set. */
   set?: readonly WriteGuard[];
   countChange?: CountChange | undefined;
@@ -39,6 +41,7 @@ export function viewIn(leadership: WriteGuard): GrantView {
 export function viewOf(core: LeaseContext, grant: Grant): GrantView {
   return {
     isShared: grant.facts.shared,
+    lease: grant.lease,
     isLost: () => grant.endReasons.some(isInvoluntary),
     async successor() {
       const { election, token } = grant.facts;

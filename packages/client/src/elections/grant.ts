@@ -155,6 +155,11 @@ export class Grant {
     return Math.max(0, Math.min(remainingMs, allowedMs));
   }
 
+  /** The monotonic time at which `maxHoldMs` ends the lock, if it is set. */
+  get holdsUntilMs(): number | undefined {
+    return this.#limit?.untilMs;
+  }
+
   get held(): boolean {
     return this.#check();
   }

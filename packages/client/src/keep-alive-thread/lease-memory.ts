@@ -24,11 +24,12 @@ const CELLS = {
    */
   exitAfter: 4,
   /**
-   * Written by the main thread when a `run()` callback starts: the send time of the last
-   * acknowledged renewal. For `onStuck: 'exit'`, the worker counts the lease's remaining time from
-   * this or `sentAt`, whichever is later.
+   * Written by the main thread: the send time of the last acknowledged renewal that it knows of.
+   * The worker counts the lease's remaining time from this or `sentAt`, whichever is later.
    */
-  workSentAt: 5,
+  mainSentAt: 5,
+  /** Written by the main thread: when the renewals for a job's attempt end. Otherwise NOTHING. */
+  until: 6,
 } as const;
 
 type Cell = keyof typeof CELLS;
@@ -51,7 +52,8 @@ export class LeaseMemory {
     this.buffer = buffer ?? new SharedArrayBuffer(Object.keys(CELLS).length * 8);
     this.#cells = new BigInt64Array(this.buffer);
     if (isNew)
-      for (const cell of ['sentAt', 'token', 'exitAfter'] as const) this.#set(cell, NOTHING);
+      for (const cell of ['sentAt', 'token', 'exitAfter', 'until'] as const)
+        this.#set(cell, NOTHING);
   }
 
   /** The number of the latest renewal attempt. */
@@ -95,9 +97,29 @@ export class LeaseMemory {
     this.#set('token', token);
   }
 
+  /** When the last acknowledged renewal that the main thread has noted was sent. */
+  get mainSentAtMs(): number {
+    return toMs(this.#get('mainSentAt'));
+  }
+
+  noteMainRenewal(sentAtMs: number): void {
+    if (sentAtMs > this.mainSentAtMs) this.#set('mainSentAt', toMicroseconds(sentAtMs));
+  }
+
+  /** The time at which the keep-alive thread stops renewing, if it replaces `blockedMaxMs`. */
+  get untilMs(): number | undefined {
+    const until = this.#get('until');
+    return until === NOTHING ? undefined : toMs(until);
+  }
+
+  /** Sets `untilMs`, or removes it if the time is Infinity. */
+  limit(untilMs: number): void {
+    this.#set('until', Number.isFinite(untilMs) ? toMicroseconds(untilMs) : NOTHING);
+  }
+
   /** Enables `onStuck: 'exit'` for this lease until `settle()` is called. */
   work(exitAfterMs: number, sentAtMs: number): void {
-    this.#set('workSentAt', toMicroseconds(sentAtMs));
+    this.noteMainRenewal(sentAtMs);
     this.#set('exitAfter', toMicroseconds(exitAfterMs));
   }
 
@@ -113,7 +135,7 @@ export class LeaseMemory {
   get working(): { readonly sentAtMs: number; readonly exitAfterMs: number } | undefined {
     const exitAfter = this.#get('exitAfter');
     if (exitAfter === NOTHING) return undefined;
-    const sentAtMs = Math.max(toMs(this.#get('workSentAt')), toMs(this.#get('sentAt')));
+    const sentAtMs = Math.max(this.mainSentAtMs, toMs(this.#get('sentAt')));
     return { sentAtMs, exitAfterMs: toMs(exitAfter) };
   }
 

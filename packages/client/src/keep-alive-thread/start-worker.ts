@@ -23,10 +23,12 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     if (!ended) onEnd(error);
     ended = true;
   };
-  // `worker` is always set by the time of a command, because `connect()` waits for the thread to
-  // start.
-  const post = (command?: WorkerCommand): void =>
-    worker?.postMessage({ nowMs: performance.now(), command } satisfies ToThread);
+  /** The commands that were posted while the script was loading. */
+  const early: (WorkerCommand | undefined)[] = [];
+  const post = (command?: WorkerCommand): void => {
+    if (worker === undefined) early.push(command);
+    else worker.postMessage({ nowMs: performance.now(), command } satisfies ToThread);
+  };
   const start = async (): Promise<void> => {
     // Load the thread's script on demand, because it is large and most programs do not use it.
     const { WORKER_SOURCE } = await import('./worker-source.js');
@@ -41,6 +43,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     // The thread must not keep the process alive. While a lease is held, the main thread keeps it
     // alive.
     worker.unref();
+    for (const command of early.splice(0)) post(command);
   };
   start().catch(end);
   return {

@@ -16,12 +16,14 @@ const { task, nowMs } = workerData as ThreadStart;
 const ports = realPorts(SILENT, task.security);
 const mainClock = new MainClock(() => ports.clock.monotonicMs(), nowMs);
 const send = (message: FromThread): void => parentPort?.postMessage(message);
+// Only `keepAlive: 'worker'` kills, and `prepareAbort` changes the whole process.
+const mayKill = task.options.threadRenews === 'all';
 const worker = new KeepAliveWorker(
   {
     ...ports,
     clock: { ...ports.clock, monotonicMs: () => mainClock.nowMs() },
     report: send,
-    killProcess: isInitProcess() ? prepareAbort() : killProcess,
+    killProcess: mayKill && isInitProcess() ? prepareAbort() : killProcess,
   },
   task,
 );

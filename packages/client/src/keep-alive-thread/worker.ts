@@ -5,7 +5,7 @@ import type { Instant } from '../time/instant.js';
 import { holdMs } from '../leases/deadline.js';
 import { HeldLease } from '../leases/held-lease.js';
 import { setInstance } from '../leases/instances.js';
-import { type ClientPorts, timerDelayMs } from '../base/ports.js';
+import { type ClientPorts, type Clock, timerDelayMs } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { Heartbeat } from './heartbeat.js';
 import { LeaseMemory } from './lease-memory.js';
@@ -78,10 +78,12 @@ export class KeepAliveWorker {
     const { ports } = this.#core;
     const sentAt = { ...ports.time.now(), monotonicMs: sentAtMs };
     const facts = { id, ttlMs, sentAt, memory: new LeaseMemory(memory) };
-    const lease = new KeptLease(ports, facts, {
+    const isBackup = this.#task.options.threadRenews === 'attempts';
+    const lease = new (isBackup ? AttemptLease : KeptLease)(ports, facts, {
       asleepMs: () => this.#heartbeat.asleepMs,
       isAlive: () => this.#isAlive(),
       onRenewed: (result, sent) => {
+        if (isBackup) return;
         const { renewals } = this.#core.metrics;
         const { unitRatio } = this.#core.load;
         this.#ports.report({
@@ -94,6 +96,7 @@ export class KeepAliveWorker {
         });
       },
       onShaken: () => {
+        if (isBackup) return;
         const atMs = this.#ports.clock.monotonicMs();
         this.#ports.report({ type: 'shaken', lease: id, atMs });
       },
@@ -199,5 +202,26 @@ class KeptLease extends HeldLease {
     const { token } = this.shared;
     if (token === undefined) return false;
     return token === 0n || result.grants.some((live) => live.token === token && !live.ending);
+  }
+}
+
+/**
+ * A lease of a job's attempt. The main thread renews it every quarter of the TTL, and this thread
+ * does so only while that is overdue.
+ */
+class AttemptLease extends KeptLease {
+  readonly #clock: Clock;
+
+  constructor(ports: CorePorts, facts: KeptLeaseFacts, main: MainThread) {
+    super(ports, facts, main);
+    this.#clock = ports.clock;
+    this.countRenewals(() => ({ ...ports.time.now(), monotonicMs: facts.memory.mainSentAtMs }));
+  }
+
+  override get renewable(): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    const { mainSentAtMs, untilMs } = this.shared;
+    if (nowMs - mainSentAtMs < this.ttlMs / 3) return false;
+    return untilMs === undefined ? super.renewable : nowMs < untilMs;
   }
 }

@@ -2,7 +2,6 @@ import type { Call } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import { invalidArgument } from '../base/errors.js';
 import type { Instant } from '../time/instant.js';
-import type { ClientPorts } from '../base/ports.js';
 import { elapsedMs } from '../time/timekeeper.js';
 import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 
@@ -14,11 +13,11 @@ export type SendRecord = Pick<Call, 'firstSentAt' | 'sentOver'>;
  * 'worker'`.
  */
 export function checkGrace(
-  core: { readonly ports: ClientPorts },
+  core: { readonly worker: object | undefined },
   graceMs: number,
   ttlMs: number,
 ): void {
-  if (core.ports.startKeeper !== undefined) {
+  if (core.worker !== undefined) {
     // The keep-alive thread renews from its own client session, and the cluster turns off a lease's
     // grace period if a session other than its creator renews it.
     throw invalidArgument('graceMs', "cannot be combined with keepAlive: 'worker'");

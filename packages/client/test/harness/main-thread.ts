@@ -12,6 +12,8 @@ export class MainThread {
   /** Simulates a crash of the keep-alive worker. */
   crashKeeper: (() => void) | undefined;
   canKill = true;
+  threadStart: 'works' | 'fails' | 'hangs' = 'works';
+  readonly threads = { started: 0, running: 0 };
   readonly killedAtMs: number[] = [];
 
   constructor(cluster: FakeCluster) {
@@ -68,6 +70,10 @@ export class MainThread {
    */
   readonly #startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     const { world } = this.#cluster;
+    this.threads.started += 1;
+    if (this.threadStart === 'fails') world.scheduler.defer(() => onEnd(new Error('no threads')));
+    if (this.threadStart !== 'works') return { post: () => undefined, stop: () => undefined };
+    this.threads.running += 1;
     let running = true;
     const later = (work: () => void): void => world.scheduler.defer(() => running && work());
     const keeper = new KeepAliveWorker(
@@ -88,6 +94,7 @@ export class MainThread {
     return {
       post: (order) => later(() => keeper.onCommand(order)),
       stop: () => {
+        this.threads.running -= 1;
         running = false;
       },
     };

@@ -93,7 +93,7 @@ test('a grant sent over several connections counts from its first send', () => {
 });
 
 test('a grace period must be below the TTL, and needs renewals on the main thread', () => {
-  const check = (ms, startKeeper?) => () => checkGrace({ ports: { startKeeper } }, ms, 1_000);
+  const check = (ms, worker?) => () => checkGrace({ worker }, ms, 1_000);
   check(999)();
   expect(check(1_000)).toThrow('graceMs must be below the TTL');
   expect(check(1)).toThrow('graceMs must be a whole number');

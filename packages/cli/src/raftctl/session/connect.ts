@@ -39,7 +39,8 @@ export async function connectTo(
     if (globals.explainsWait ?? process.stderr.isTTY) void explainWait(endpoints, settled.signal);
   }, PROBE_MS);
   try {
-    const asked = { timeoutMs, callTimeoutMs: timeoutMs, ...options };
+    // The work runs in child processes and never blocks this one, so it needs no keep-alive thread.
+    const asked = { timeoutMs, callTimeoutMs: timeoutMs, keepAlive: 'main', ...options } as const;
     const client = await connectReporting((text) => warn(globals, text), endpoints, asked);
     // Do not release at exit: the user's command runs on until the watchdog has stopped it.
     coreOf(client).setHandOverAtExit(false);

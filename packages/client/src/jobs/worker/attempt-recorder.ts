@@ -13,6 +13,8 @@ import { type EndingFacts, howWorkEnds, isInvoluntary, isRequested } from '../..
 import { ownFrameOf } from '../../base/error-text.js';
 import { withoutSecrets } from '../../base/secrets.js';
 import { hasCode } from '../../base/errors.js';
+import { viewIn } from '../../elections/grant-for-guards.js';
+import type { KeptAttempt } from '../../keep-alive-thread/attempt-keep-alive.js';
 import { whenAborted } from '../../time/waiting.js';
 import { isInside } from '../../base/scopes.js';
 import { type AttemptEnd, Attempts } from './run-attempt.js';
@@ -42,6 +44,8 @@ export interface StartedAttempt {
   readonly mayBlock: boolean;
   readonly connection: Disposable | undefined;
   readonly outage: OutageWatch;
+  /** Set if the keep-alive thread renews the lease during a block. */
+  readonly kept: KeptAttempt | undefined;
 }
 
 /** Stores the start and the result of each attempt of one leadership, and calls the job between. */
@@ -56,10 +60,29 @@ export class AttemptRecorder {
     this.#context = context;
     this.#requests = requests;
     this.#job = new Attempts(context);
+    context.host.attempts?.lead(viewIn(context.leadership).lease);
+  }
+
+  /**
+   * Prepares an attempt. The keep-alive thread keeps its lease from before its start is stored until
+   * its result is, because another job of this process can block at any time in between.
+   */
+  async start(tick: Unfinished, request: JobRequest | undefined): Promise<StartedAttempt> {
+    const { host, leadership } = this.#context;
+    const kept = await host.attempts?.begin(leadership, viewIn(leadership).lease);
+    try {
+      return { ...(await this.#saveStart(tick, request)), kept };
+    } catch (error) {
+      kept?.[Symbol.dispose]();
+      throw error;
+    }
   }
 
   /** Stores the attempt before it starts, so that the next leader can detect an interruption. */
-  async start(tick: Unfinished, request: JobRequest | undefined): Promise<StartedAttempt> {
+  async #saveStart(
+    tick: Unfinished,
+    request: JobRequest | undefined,
+  ): Promise<Omit<StartedAttempt, 'kept'>> {
     const context = this.#context;
     const { host, plan, leadership, clock, store } = context;
     const running = runStart(context, tick, request, Math.floor(await clock.now()));
@@ -91,7 +114,10 @@ export class AttemptRecorder {
     const { tick, running, startMs, mayBlock } = started;
     using _connection = started.connection;
     using outage = started.outage;
+    using kept = started.kept;
+    kept?.limit(host.ports.clock.monotonicMs() + (plan.runTimeoutMs ?? Number.POSITIVE_INFINITY));
     const end = await this.#callJob(tick, running);
+    kept?.limit(Number.POSITIVE_INFINITY);
     if (isInvoluntary(leadership.loss?.reason) && (mayBlock || outage.wasBlocked))
       void blocking.noteLateEnd(this.#context, running, end, outage.wasBlocked);
     if (end.type === 'stopped' && end.abandoned !== undefined) {

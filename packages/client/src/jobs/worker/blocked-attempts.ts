@@ -1,5 +1,6 @@
-// A job that blocks the event loop beyond its lease runs to its end, but cannot store its success.
-// Such attempts get a note, so that the tick fails after three of them instead of ten.
+// A job can block the event loop beyond its lease if there is no keep-alive thread, or the block
+// outlasts that thread's limit. It runs to its end, but cannot store its success. Such attempts get
+// a note, so that the tick fails after three of them instead of ten.
 //
 // The worker writes its note when the function ends. With many replicas, further attempts have
 // started by then. So a repeated attempt also holds a key that ends with its connection, from which

@@ -37,7 +37,8 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   /**
    * Aborts the signal of an attempt that takes longer, and counts it as failed. If the job is still
    * running `stuckAfterMs` later, the worker resigns, which invalidates the job's fencing token.
-   * Default: no limit.
+   * The keep-alive thread renews the lease of an attempt that blocks for this long. Default: no
+   * limit, and an hour for a block.
    */
   readonly runTimeoutMs?: number | undefined;
   /**
