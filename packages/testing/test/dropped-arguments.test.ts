@@ -150,7 +150,10 @@ test.each([
   [({ job }) => job.remove({ dryRun: true }), 'no dry run'],
   [({ client }) => client.schedule('j', { cron: '@daily', paused: true }, body), 'pause()'],
   [(_, cluster) => cluster.connect({ ssl: true }), 'did you mean tls?'],
-  [(_, cluster) => cluster.connect({ blockedMaxMs: 5 }), "without keepAlive: 'worker'"],
+  [
+    (_, cluster) => cluster.connect({ keepAlive: 'main', blockedMaxMs: 5 }),
+    'without the keep-alive',
+  ],
   [(_, cluster) => cluster.freeze('n1', 5_000), 'one node or client'],
   [(_, cluster) => cluster.stop('n1', 'n2'), 'one node or client'],
   [(_, cluster) => cluster.heal('n1'), 'the whole partition'],
