@@ -43,7 +43,7 @@ async function compare(callers: number, own: Calls, plain: Calls): Promise<strin
 }
 
 async function clear(): Promise<void> {
-  while ((await clients[0].deleteRange({ prefix: 'measure/' })).more);
+  await clients[0].deleteRange({ prefix: 'measure/' });
 }
 
 await clear();

@@ -145,8 +145,8 @@ export class Client {
   }
 
   /**
-   * Deletes up to 10,000 keys; `more` in the result is true if matching keys remain. Warning:
-   * `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
+   * Deletes all keys of a range, in atomic parts of 10,000. `timeoutMs` applies to each part.
+   * Warning: `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
    */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
     return rejectExtra(arguments, 2) ?? kv.deleteRange(this.#core, keys, options);

@@ -8,6 +8,7 @@ import {
   type ReplyBody,
 } from '@raftd/protocol';
 import type { Attempt } from '../base/errors.js';
+import type { ByteRange } from '../keys/keys.js';
 import type { Instant } from '../time/instant.js';
 import { whenAborted } from '../time/waiting.js';
 import { bytesOfBody, type CallBody } from './call-body.js';
@@ -49,6 +50,12 @@ export interface SubmitOptions extends CallOptions {
   readonly untilSent?: (() => AbortSignal) | undefined;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive?: boolean;
+  /** Set for a put that directly follows the grant of its lease. The two count as one call. */
+  readonly followsGrant?: boolean;
+  /** The monotonic time after which the command is no longer sent, even after a block. */
+  readonly sendByMs?: number | undefined;
+  /** The same object for all parts of a range delete. `endRangeDelete` must follow the last one. */
+  readonly partOf?: ByteRange;
 }
 
 export interface StartOptions extends SubmitOptions {
@@ -97,6 +104,10 @@ export class Call implements ReplySink {
   readonly persists: boolean;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
+  /** See `SubmitOptions` for these three. */
+  readonly followsGrant: boolean;
+  readonly sendByMs: number | undefined;
+  readonly partOf: ByteRange | undefined;
   readonly resolve: (answer: Answer) => void;
   readonly reject: (error: unknown) => void;
   readonly #owner: CallOwner;
@@ -143,6 +154,9 @@ export class Call implements ReplySink {
     this.persists = options.persists === true;
     this.urgent = options.urgent ?? false;
     this.keepsAlive = options.keepsAlive ?? true;
+    this.followsGrant = options.followsGrant === true;
+    this.sendByMs = options.sendByMs;
+    this.partOf = options.partOf;
     this.resolve = options.resolve;
     this.reject = options.reject;
   }

@@ -1,4 +1,5 @@
 import {
+  type ByteString,
   encodeClientCommand,
   type ErrorBody,
   refusalBody,
@@ -9,6 +10,7 @@ import { QueueSet } from '@raftd/queues';
 import type { CoreOptions } from '../core/core-options.js';
 import { isCongestion, isRetried } from '../base/error-classes.js';
 import { type Attempt, invalidArgument, RaftdError } from '../base/errors.js';
+import type { ByteRange } from '../keys/keys.js';
 import type { LeaseLoad } from '../leases/lease-load.js';
 import { TIMER_MAX_MS } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
@@ -82,6 +84,9 @@ export class Requests implements CallOwner, Caller {
   readonly #whenClusterIsBack: (send: () => void) => void;
   readonly #connectionErrors: ConnectionErrors;
   #pumpScheduled = false;
+  #isScheduledPump = false;
+  /** The connection that must write to its socket at the end of the scheduled pump. */
+  #flushAfterPump: Connection | undefined;
   /** Set while the sessions are being closed. New calls are then refused. */
   #ending = false;
   #closed = false;
@@ -147,6 +152,17 @@ export class Requests implements CallOwner, Caller {
   /** The clock for a time limit that spans several calls. See `DeadlineSweep`. */
   runningMs(): number {
     return this.#sweep.runningMs();
+  }
+
+  /** See `KeyOrder.follow`. */
+  followKey(key: ByteString): () => boolean {
+    return this.#writes.keys.follow(key);
+  }
+
+  /** Sends the writes that have waited for a range delete. */
+  endRangeDelete(range: ByteRange): void {
+    this.#writes.keys.deleting.delete(range);
+    if (this.#writes.hasUnsent) this.#schedulePump();
   }
 
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
@@ -368,6 +384,8 @@ export class Requests implements CallOwner, Caller {
   #prepare(call: Call, connection: Connection): boolean {
     const { body } = call;
     if (body.type !== 'command') return false;
+    if (call.sendByMs !== undefined && !this.#isInTime(call, call.sendByMs, connection))
+      return false;
     if (call.createsLease && this.#options.load.mustWait(call.requestId)) return false;
     if (call.createsLease && !this.#options.load.reserve(call.requestId, body.command)) {
       this.#delayLease(call);
@@ -378,6 +396,24 @@ export class Requests implements CallOwner, Caller {
     // an earlier one may have triggered that, so check `connection.ready` again.
     if (session === undefined || !connection.ready) return false;
     call.joinSession(session);
+    return true;
+  }
+
+  /**
+   * Fails a call that is too late. The check counts only directly before the write to the socket,
+   * because the caller may still block the event loop.
+   */
+  #isInTime(call: Call, sendByMs: number, connection: Connection): boolean {
+    if (this.#ports.clock.monotonicMs() > sendByMs) {
+      const message = 'not written: this process was blocked beyond ttlMs';
+      this.#fail(call, new RaftdError('UNAVAILABLE', message));
+      return false;
+    }
+    if (!this.#isScheduledPump && !this.#ending) {
+      this.#schedulePump();
+      return false;
+    }
+    this.#flushAfterPump = connection;
     return true;
   }
 
@@ -488,7 +524,11 @@ export class Requests implements CallOwner, Caller {
     this.#pumpScheduled = true;
     this.#ports.timers.defer(() => {
       this.#pumpScheduled = false;
+      this.#isScheduledPump = true;
       this.pump();
+      this.#isScheduledPump = false;
+      this.#flushAfterPump?.flush();
+      this.#flushAfterPump = undefined;
     });
   }
 

@@ -1,6 +1,7 @@
 import { QueueMap } from '@raftd/queues';
 import type { Call } from './call.js';
 import type { Connection } from './connection.js';
+import { KeyOrder } from './key-order.js';
 
 /**
  * How far a sequence number may be ahead of the lowest unanswered one. The state machine keeps the
@@ -21,10 +22,15 @@ interface WriteHost {
  * writes are sent again.
  */
 export class WriteQueue {
+  readonly keys: KeyOrder = new KeyOrder();
   readonly #host: WriteHost;
   readonly #bytesMax: number;
   /** The writes that have no sequence number yet, by request id. */
   readonly #waiting = new QueueMap<number, Call>();
+  /** Those of `#waiting` that continue a range delete. They go first. */
+  readonly #nextParts = new QueueMap<number, Call>();
+  /** How many of `#waiting` are puts that follow the grant of their lease. */
+  #followers = 0;
   /** The unanswered writes that have a sequence number, in that order. */
   readonly #numbered = new QueueMap<number, Call>();
   /** The total size of the writes in `#numbered`. */
@@ -53,7 +59,7 @@ export class WriteQueue {
    */
   get waitingCount(): number {
     const room = this.#bytes < this.#bytesMax ? 0 : SESSION_WINDOW - this.#numbered.size;
-    return Math.max(0, this.#waiting.size - room);
+    return Math.max(0, this.#waiting.size - this.#followers - room);
   }
 
   /** The lowest sequence number whose command still waits for a reply. */
@@ -69,10 +75,15 @@ export class WriteQueue {
 
   add(call: Call): void {
     this.#waiting.set(call.requestId, call);
+    if (call.followsGrant) this.#followers += 1;
+    if (call.partOf && this.keys.deleting.has(call.partOf))
+      this.#nextParts.set(call.requestId, call);
+    else if (call.body.type === 'command') this.keys.add(call.body.command);
   }
 
   delete(call: Call): void {
-    this.#waiting.delete(call.requestId);
+    if (this.#waiting.delete(call.requestId) && call.followsGrant) this.#followers -= 1;
+    if (call.partOf) this.#nextParts.delete(call.requestId);
     if (this.#numbered.delete(call.requestId)) this.#bytes -= call.bytes;
   }
 
@@ -83,11 +94,15 @@ export class WriteQueue {
 
   /**
    * Sends as many writes as `SESSION_WINDOW` and `bytesMax` allow. A closing client ignores
-   * `bytesMax`, because it does not wait until there is room.
+   * `bytesMax`, because it does not wait until there is room. Nor does it continue range deletes.
    */
   flush(leader: Connection, isClosing: boolean): void {
     if (this.#sentTo !== leader && !this.#resend(leader)) return;
-    for (let call = this.#waiting.first; call !== undefined; call = this.#waiting.first) {
+    for (;;) {
+      const call = this.#nextParts.first ?? this.#waiting.first;
+      if (call === undefined) return;
+      const { body } = call;
+      if (body.type === 'command' && !isClosing && this.keys.mustWait(body.command)) return;
       const isLarge = call.bytes > this.#bytesMax / SESSION_WINDOW;
       if (isLarge && this.#bytes >= this.#bytesMax && !isClosing) return;
       if (this.#next - this.lowestUnanswered >= SESSION_WINDOW) return;
@@ -97,6 +112,7 @@ export class WriteQueue {
       }
       const after = this.#numbered.size === 0 ? 0 : this.#lastSent;
       this.delete(call);
+      if (call.partOf) this.keys.deleting.add(call.partOf);
       this.#numbered.set(call.requestId, call);
       this.#bytes += call.bytes;
       call.takeSequence(this.#next);

@@ -1,12 +1,19 @@
-import type { ClientCommand, Consistency, LeaseId, Revision } from '@raftd/protocol';
+import type {
+  ByteString,
+  ClientCommand,
+  Consistency,
+  Guard,
+  LeaseId,
+  Revision,
+} from '@raftd/protocol';
 import { checkFields, checkOptions, isHandle } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
-import type { CallOptions } from '../calls/call.js';
+import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand, query } from '../calls/typed-calls.js';
 import type { CallContext } from '../core/contexts.js';
-import { mayHaveHappened } from '../base/error-classes.js';
-import { invalidArgument, RaftdError } from '../base/errors.js';
+import { isTransient, mayHaveHappened } from '../base/error-classes.js';
+import { hasCode, invalidArgument, RaftdError } from '../base/errors.js';
 import { forLeases } from '../leases/instances.js';
 import { revoke } from '../leases/lease-commands.js';
 import { type Guarded, readGuard, toGuards } from './guards.js';
@@ -52,7 +59,7 @@ export interface DeleteResult {
 }
 
 export interface DeleteRangeResult extends DeleteResult {
-  /** True if the limit per call was reached. Call again to delete the rest. */
+  /** Always false, because the call deletes the whole range. */
   readonly more: boolean;
 }
 
@@ -99,8 +106,37 @@ export async function deleteRange(
   checkOptions(shapes.DELETE_RANGE, options);
   const bounds = toDeletedRange(range);
   const guards = toGuards(options, range);
+  const call = { signal: options.signal, timeoutMs: options.timeoutMs, partOf: bounds };
+  let deleted = 0;
+  try {
+    for (;;) {
+      const part = await deletePart(core.requests, bounds, guards, call);
+      deleted += part.deleted;
+      if (!part.more) return { revision: part.revision, deleted, more: false };
+    }
+  } catch (error) {
+    if (deleted === 0 || !(error instanceof RaftdError) || error === call.signal?.reason)
+      throw error;
+    throw new RaftdError(error.code, `${error.message}; ${deleted} keys were already deleted`, {
+      class: 'indeterminate',
+      attempts: error.attempts,
+      details: { ...error.details, deleted },
+      cause: error,
+    });
+  } finally {
+    core.requests.endRangeDelete(bounds);
+  }
+}
+
+/** Deletes as many keys of a range as one log entry may. `more` is true if some remain. */
+export async function deletePart(
+  caller: Caller,
+  bounds: ByteRange,
+  guards: readonly Guard[],
+  call: SubmitOptions,
+): Promise<DeleteRangeResult> {
   const asked = dataCommand({ type: 'delete-range', ...bounds, guards });
-  const { revision, deleted, more } = await command(core.requests, 'delete-range', asked, options);
+  const { revision, deleted, more } = await command(caller, 'delete-range', asked, call);
   return { revision, deleted, more };
 }
 
@@ -132,12 +168,16 @@ export async function put(
     return await write(core.requests, forLeases(asked, [options.lease]), options);
   if (isHandle(options)) throw invalidArgument('options', 'must not be a lease; pass { lease }');
   if (asked.lease !== undefined) throw invalidArgument('ttlMs', 'cannot be combined with lease');
-  return await withTtl(core, ttlMs, options, (lease, call) =>
+  return await withTtl(core, asked.key, ttlMs, options, (lease, call) =>
     write(core.requests, { ...asked, lease }, call),
   );
 }
 
-async function putAlways(caller: Caller, asked: PutCommand, call: CallOptions): Promise<PutResult> {
+async function putAlways(
+  caller: Caller,
+  asked: PutCommand,
+  call: SubmitOptions,
+): Promise<PutResult> {
   const { revision, version } = await command(caller, 'put', dataCommand(asked), call);
   return { revision, version };
 }
@@ -145,7 +185,7 @@ async function putAlways(caller: Caller, asked: PutCommand, call: CallOptions): 
 async function putIfAbsent(
   caller: Caller,
   { key, value, lease, guards, instances }: PutCommand,
-  call: CallOptions,
+  call: SubmitOptions,
 ): Promise<PutResult> {
   const body = dataCommand({
     type: 'txn',
@@ -161,34 +201,58 @@ async function putIfAbsent(
 }
 
 /**
- * Creates a lease and calls `write` with it. `timeoutMs` covers both steps. Revokes the lease if
- * the write certainly did not happen.
+ * Creates a lease and calls `write` with it. Both commands enter the queue at once, so that the
+ * write keeps its place. Revokes the lease if the write certainly did not happen.
  */
 async function withTtl(
   core: CallContext,
+  key: ByteString,
   ttlMs: number,
-  { signal, timeoutMs = core.options.timeoutMs }: CallOptions,
-  write: (lease: LeaseId, call: CallOptions) => Promise<PutResult>,
+  { signal, timeoutMs = core.options.timeoutMs, ifAbsent }: PutOptions,
+  write: (lease: LeaseId, call: SubmitOptions) => Promise<PutResult>,
 ): Promise<PutResult> {
   checkInteger('ttlMs', ttlMs, 1);
-  const { clock } = core.ports;
-  const startMs = clock.monotonicMs();
-  const deadlineMs = core.requests.runningMs() + timeoutMs;
-  const lease = core.ports.randomId() as LeaseId;
+  const { requests, ports } = core;
+  const startMs = ports.clock.monotonicMs();
+  const deadlineMs = requests.runningMs() + timeoutMs;
+  // With `ifAbsent`, a put that is this late could miss another caller's key that has expired.
+  const sendByMs = ifAbsent ? startMs + Math.max(timeoutMs, ttlMs) : undefined;
+  const lease = ports.randomId() as LeaseId;
   const grant = dataCommand({ type: 'lease-grant', lease, ttlMs });
-  await command(core.requests, 'lease-grant', grant, { signal, timeoutMs });
+  const steps = Promise.allSettled([
+    command(requests, 'lease-grant', grant, { signal, timeoutMs }),
+    write(lease, { signal, timeoutMs, sendByMs, followsGrant: true }),
+  ]);
+  const checkIsLast = requests.followKey(key);
+  const [granted, written] = await steps;
+  const isLast = checkIsLast();
+  const hadNoLease = written.status === 'rejected' && hasCode(written.reason, 'LEASE_NOT_FOUND');
+  const giveUpLease = (): void => {
+    if (granted.status === 'fulfilled') core.background(revoke(core, { id: lease }));
+  };
+  if (hadNoLease && granted.status === 'rejected') throw granted.reason;
   try {
-    // With `ifAbsent`, a put that is this late could miss another caller's key that has expired.
-    if (clock.monotonicMs() - startMs > Math.max(timeoutMs, ttlMs))
-      throw new RaftdError('UNAVAILABLE', 'not written: this process was blocked beyond ttlMs');
-    const leftMs = Math.max(1, Math.ceil(deadlineMs - core.requests.runningMs()));
-    const result = await write(lease, { signal, timeoutMs: leftMs });
-    if (result.succeeded === false) core.background(revoke(core, { id: lease }));
+    let result: PutResult;
+    if (written.status === 'fulfilled') result = written.value;
+    else {
+      // An overload delays a lease, but not the writes behind it.
+      const overload = hadNoLease ? requests.overload(startMs) : undefined;
+      if (!hadNoLease || (!isLast && overload === undefined)) throw written.reason;
+      if (!isLast) throw new RaftdError('OVERLOADED', `${OVERTAKEN}: ${overload}`);
+      const leftMs = Math.max(1, Math.ceil(deadlineMs - requests.runningMs()));
+      result = await write(lease, { signal, timeoutMs: leftMs, sendByMs });
+    }
+    if (result.succeeded !== false) return result;
+    // An invalid TTL must fail even if the key exists.
+    if (granted.status === 'rejected' && !isTransient(granted.reason)) throw granted.reason;
+    giveUpLease();
     return result;
   } catch (error) {
     // Revoke the lease only if the write certainly failed, because revoking it would delete a
     // written key before its TTL ends.
-    if (!mayHaveHappened(error)) core.background(revoke(core, { id: lease }));
+    if (!mayHaveHappened(error)) giveUpLease();
     throw error;
   }
 }
+
+const OVERTAKEN = 'not written, because its lease was delayed until after a later write of the key';

@@ -272,3 +272,21 @@ test('locks() keeps waiting through an outage that follows one refusal', async (
   await world.advance(7 * TTL);
   expect([node.down, all.now.state]).toEqual([true, 'pending']);
 });
+
+test('a put whose lease is delayed is written late, but never after a later write of its key', async () => {
+  const error = { code: 'OVERLOADED', message: 'busy', details: {} } as const;
+  cluster.node(1).script = (request, usual) =>
+    request.logged?.command.type === 'lease-grant' ? { type: 'error', error } : usual();
+  const puts = ['a', 'b', 'c'].map((key) => watchOutcome(client.put(key, '', { ttlMs: TTL })));
+  const later = watchOutcome(Promise.all([client.delete('b'), client.deleteRange({ start: 'c' })]));
+  await world.advance(500);
+  valueOf(later);
+  cluster.node(1).script = undefined;
+  await world.advance(1_000);
+  expect(valueOf(puts[0]).version).toBe(1);
+  for (const put of puts.slice(1))
+    expect(errorOf(put)).toMatchObject({ code: 'OVERLOADED', class: 'rejected' });
+  const found = watchOutcome(client.rangeAll({ prefix: '' }));
+  await world.advance(50);
+  expect(valueOf(found).records.map((it) => it.keyText)).toEqual(['a']);
+});

@@ -93,10 +93,10 @@ describe('keys and values', () => {
   it('deleteRange covers exactly the keys with a prefix', async () => {
     cluster.node(1).script = () => ({
       type: 'command',
-      result: { type: 'delete-range', revision: 5 as Revision, deleted: 3, more: true },
+      result: { type: 'delete-range', revision: 5 as Revision, deleted: 3, more: false },
     });
     const result = await done(client.deleteRange({ prefix: 'a' }));
-    expect(result).toEqual({ revision: 5, deleted: 3, more: true });
+    expect(result).toEqual({ revision: 5, deleted: 3, more: false });
     expect(lastCommand()).toMatchObject({ start: 'a', end: 'b' });
   });
 });

@@ -1,4 +1,4 @@
-import type { Client, WriteGuard, WriteOptions as WriteGuarded } from '@raftd/client';
+import type { WriteGuard } from '@raftd/client';
 import type { Command } from 'commander';
 
 import { guardOption, keyOrPrefix, type PrefixFlag, readValue } from '../arguments/kv-arguments.js';
@@ -106,24 +106,11 @@ function remove(
   return withSession(globals, async ({ client, output }) => {
     const deleted =
       key === undefined
-        ? await removeAll(client, options.prefix ?? '', guarded)
+        ? (await client.deleteRange({ prefix: options.prefix ?? '' }, guarded)).deleted
         : (await client.delete(key, guarded)).deleted;
     await output.value({ deleted }, `${deleted} deleted`);
     if (deleted === 0) throw new ExitError(EXIT.notFound, 'no matching key exists');
   });
-}
-
-/**
- * Deletes all keys with the prefix. It may send several requests, because each one deletes a
- * limited number of keys.
- */
-async function removeAll(client: Client, prefix: string, options: WriteGuarded): Promise<number> {
-  let deleted = 0;
-  for (;;) {
-    const part = await client.deleteRange({ prefix }, options);
-    deleted += part.deleted;
-    if (!part.more) return deleted;
-  }
 }
 
 async function txn(file: string, options: WriteOptions, globals: GlobalOptions): Promise<void> {

@@ -5,6 +5,7 @@ import type {
   PutResult,
   RangePage,
 } from '@raftd/client';
+import { coreOf, deletePart, toRange } from '@raftd/client/internal';
 import type { Answer, GuardSeen } from '../../storm/events.js';
 import type { ClientOperation } from '../../storm/plan.js';
 import { PLAIN_KEYS, keyName, keysBetween, leasedKeyName, type NamedRange } from '../names.js';
@@ -94,14 +95,14 @@ export function deleteRange(
   return deleteBetween(worker, keysBetween(from, to));
 }
 
-/** Deletes a range of keys that is given by names, and records the call. */
+/** Sends one part of a range delete, which is atomic, and records it as a call. */
 export function deleteBetween(
   worker: Worker,
   keys: NamedRange,
 ): Promise<Outcome<DeleteRangeResult>> {
   return worker.callLog.record(
     () => ({ type: 'delete-range', ...keys }),
-    () => worker.client.deleteRange(keys, callOptions(worker)),
+    () => deletePart(coreOf(worker.client).requests, toRange(keys), [], callOptions(worker)),
     ({ revision, deleted, more }) => ({ type: 'deleted', revision, deleted, more }),
   );
 }
