@@ -1,11 +1,8 @@
-import { captureWarnings } from '@raftd/test/expected-warnings';
 import { expect, it } from 'vitest';
 import type { Client } from '../../src/api/client.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
-
-captureWarnings('RAFTD_UNLIMITED_SEMAPHORE');
 
 interface Held {
   readonly held: boolean;
@@ -20,7 +17,7 @@ const ASKED: Readonly<Record<string, (client: Client) => Promise<Held>>> = {
   'a lease with a health check': (client) => client.lease({ ttlMs, health: () => true }),
   'a leadership': (client) => client.election('e').campaign({ candidate: 'a', ttlMs }),
   'a lock': (client) => client.lock('l').acquire({ ttlMs }),
-  'a permit': (client) => client.semaphore('s').acquire({ ttlMs }),
+  'a permit': (client) => client.semaphore('s', { permits: 1 }).acquire({ ttlMs }),
   'a membership': (client) => client.group('g').join({ ttlMs }),
 };
 

@@ -7,7 +7,7 @@ import { lead, TTL } from '../harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
-captureWarnings('RAFTD_UNHANDLED_ERROR', 'RAFTD_UNLIMITED_SEMAPHORE');
+captureWarnings('RAFTD_UNHANDLED_ERROR');
 
 let world: World;
 let cluster: FakeCluster;
@@ -99,7 +99,7 @@ describe('a health check', () => {
   it('also applies to locks, permits, leases and memberships', async () => {
     const options = { ttlMs: TTL, health: asked };
     const lock = watchOutcome(client.lock('l').acquire(options));
-    const permit = watchOutcome(client.semaphore('s').acquire(options));
+    const permit = watchOutcome(client.semaphore('s', { permits: 1 }).acquire(options));
     const lease = watchOutcome(client.lease(options));
     await world.advance(20);
     const held = [valueOf(lock), valueOf(permit), valueOf(lease)];
