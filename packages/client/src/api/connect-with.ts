@@ -73,6 +73,16 @@ export async function connectWith(
   options: ConnectOptions = {},
 ): Promise<Client> {
   checkArgumentCount(arguments, 3);
+  return await checkAndConnect(ports, target, options, {});
+}
+
+/** Implements `connectWith`. `internal` has the settings that are no options. */
+export async function checkAndConnect(
+  ports: ClientPorts,
+  target: ConnectTarget,
+  options: ConnectOptions,
+  internal: Partial<CoreOptions>,
+): Promise<Client> {
   checkOptions(shapes.CONNECT, options);
   checkWait('timeoutMs', options.timeoutMs, 1);
   options.signal?.throwIfAborted();
@@ -81,7 +91,7 @@ export async function connectWith(
   if (isNamed) checkTarget(target, options);
   const addresses = parseEndpoints(listed);
   const describe = (): TracedOperation => ({ operation: 'connect', ...serverOf(addresses[0]) });
-  return traced('connect', describe, () => connected(ports, addresses, options));
+  return traced('connect', describe, () => connected(ports, addresses, options, internal));
 }
 
 /**

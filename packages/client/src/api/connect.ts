@@ -6,12 +6,13 @@ import { invalidArgument } from '../base/errors.js';
 import { environmentOfProcess } from '../base/own-process.js';
 import { SILENT } from '../base/ports.js';
 import { weakly } from '../base/scopes.js';
+import type { CoreOptions } from '../core/core-options.js';
 import { realPorts } from '../core/real-ports.js';
 import { authFrom, secretFileOf, tlsFrom } from '../security/environment.js';
 import { warnOfExpiry, watchExpiry } from '../security/expiry-warning.js';
 import { checkSecurity, type SecurityOptions } from '../security/options.js';
 import { type Client, coreOf } from './client.js';
-import { type ConnectOptions, type ConnectTarget, connectWith } from './connect-with.js';
+import { checkAndConnect, type ConnectOptions, type ConnectTarget } from './connect-with.js';
 
 /**
  * Connects to a cluster, and resolves once a node answers. `target` defaults to the
@@ -31,6 +32,7 @@ export async function connectReporting(
   onExpiry: (message: string) => void,
   target: ConnectTarget | undefined,
   options: ConnectOptions,
+  internal: Pick<CoreOptions, 'allowsOtherClusters'> = {},
 ): Promise<Client> {
   const environment = environmentOfProcess();
   const problem = environmentProblem(environment);
@@ -52,7 +54,7 @@ export async function connectReporting(
   const security = { ...checkSecurity(listed.join(), { tls, auth }), secretFile };
   const ports = realPorts(options.logger ?? SILENT, security);
   const client = await weakly(() =>
-    connectWith(ports, endpoints, { ...options, label, tls, auth }),
+    checkAndConnect(ports, endpoints, { ...options, label, tls, auth }, internal),
   );
   const core = coreOf(client);
   core.setHandOverAtExit(true);

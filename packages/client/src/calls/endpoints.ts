@@ -59,7 +59,7 @@ interface Reached {
 /** Tracks the node addresses and the leader. Leader hints from older terms are ignored (K-077). */
 export class Endpoints {
   /** The addresses that the client was created with. */
-  readonly #seeds: readonly string[];
+  readonly seeds: readonly string[];
   #members: readonly MemberAddress[] = [];
   /** The last list from a leader. `next` also tries these, because a lagging node may omit some. */
   #leadersMembers: readonly MemberAddress[] = [];
@@ -80,7 +80,7 @@ export class Endpoints {
   #position: number;
 
   constructor(seeds: readonly string[], random: () => number) {
-    this.#seeds = seeds;
+    this.seeds = seeds;
     this.#proven = new Set(seeds);
     this.#position = Math.floor(random() * seeds.length);
   }
@@ -103,7 +103,7 @@ export class Endpoints {
       const member = this.#members.find((one) => one.id === id);
       return member === undefined || member.address === advertised ? [address] : [];
     });
-    return [...new Set([...this.#seeds, ...members, ...reached])];
+    return [...new Set([...this.seeds, ...members, ...reached])];
   }
 
   /** The next address in round-robin order, skipping the last failed one if possible. */

@@ -11,6 +11,7 @@ import { LeaderCheck, type LeaderCheckHost } from './leader-check.js';
 import { OwnCluster } from './own-cluster.js';
 import { Referrals } from './relay-choice.js';
 import { RenewalConnections } from './renewal-connections.js';
+import { SecondClusterCheck } from './second-cluster.js';
 
 export interface RouterOptions extends CoreOptions {
   readonly nextRequestId: () => number;
@@ -32,6 +33,8 @@ export interface RouterEvents {
   onLeaderless(connection: Connection): void;
   /** Called when another cluster has permanently replaced the client's cluster. */
   onReplaced(error: ErrorBody): void;
+  /** Called when the endpoints turn out to name two clusters. */
+  onSecondCluster(error: ErrorBody): void;
   /** The shortest TTL of the leases that this thread renews, or infinity if there is none. */
   shortestTtlMs(): number;
   /** Whether closing this connection could start the grace period of a lease. */
@@ -78,6 +81,7 @@ export class Router {
   readonly #events: RouterEvents;
   readonly #pool = new ConnectionPool();
   readonly #cluster: OwnCluster;
+  readonly #secondCluster: SecondClusterCheck;
   readonly #referrals: Referrals;
   readonly #renewals: RenewalConnections;
   /** The connection to the leader, or to the node that is being tried as the leader. */
@@ -104,6 +108,11 @@ export class Router {
     this.#options = options;
     this.#events = events;
     this.#cluster = new OwnCluster(ports.clock, endpoints, this.#pool);
+    const seeds = options.allowsOtherClusters ? [] : endpoints.seeds;
+    this.#secondCluster = new SecondClusterCheck(ports, seeds, options.connectTimeoutMs, {
+      onPassed: () => events.onReady(),
+      onFound: (error) => events.onSecondCluster(error),
+    });
     this.#referrals = new Referrals(ports.clock, endpoints);
     this.#renewals = new RenewalConnections(
       ports.clock,
@@ -121,6 +130,7 @@ export class Router {
    * for the leader.
    */
   leader(): Connection | undefined {
+    if (this.#secondCluster.isWaiting) return undefined;
     return this.#phase === 'leader' && this.#target?.ready ? this.#target : undefined;
   }
 
@@ -132,6 +142,7 @@ export class Router {
 
   /** Any ready connection, preferably the leader's. Used for watches and stale reads. */
   any(): Connection | undefined {
+    if (this.#secondCluster.isWaiting) return undefined;
     if (this.#target?.ready) return this.#target;
     return this.#pool.anyReady();
   }
@@ -258,6 +269,7 @@ export class Router {
   close(error: ErrorBody): void {
     this.#closed = true;
     this.#cancelBackOff?.();
+    this.#secondCluster.stop();
     this.#pool.close(error);
   }
 
@@ -354,7 +366,9 @@ export class Router {
   }
 
   #onWelcome(connection: Connection, welcome: Welcome): void {
+    const isNew = welcome.clusterId !== this.#cluster.id;
     if (!this.#cluster.accept(connection, welcome)) return;
+    if (isNew) this.#secondCluster.start(connection, welcome);
     this.#membersAtMs = this.#ports.clock.monotonicMs();
     const hasLeader = welcome.leader !== undefined;
     const isDirect = connection.relayTo === undefined;

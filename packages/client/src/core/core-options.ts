@@ -34,6 +34,8 @@ export interface CoreOptions {
   readonly label: string;
   /** Whether `connect` returns without waiting for a connection. */
   readonly background?: boolean | undefined;
+  /** Accepts endpoints of several clusters. Set by the tools that report or repair that. */
+  readonly allowsOtherClusters?: boolean | undefined;
 }
 
 export const DEFAULT_CORE_OPTIONS: CoreOptions = {

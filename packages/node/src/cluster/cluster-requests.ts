@@ -1,4 +1,4 @@
-import { type Client, connect, type ConnectOptions, RaftdError } from '@raftd/client';
+import { type Client, type ConnectOptions, RaftdError } from '@raftd/client';
 import { connectReporting } from '@raftd/client/internal';
 import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from './credential-variables.js';
 import type { TlsSettings } from '../settings/tls-settings.js';
@@ -8,15 +8,22 @@ import type { TlsSettings } from '../settings/tls-settings.js';
  * first rewrites each `ws://` endpoint to `wss://`.
  */
 function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
-  if (tls === undefined) return connect(endpoints, options);
+  // The node's own rules decide what to do about another cluster among its peers.
+  const internal = { allowsOtherClusters: true };
+  if (tls === undefined) return connectReporting(() => undefined, endpoints, options, internal);
   const { ca, cert, key, optional } = tls;
   // Unset any client token or password in the environment, which would override the certificate.
   if (!optional) unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES]);
   // The node logs the expiry of its certificate itself.
-  return connectReporting(() => undefined, endpoints.replaceAll('ws://', 'wss://'), {
-    ...options,
-    tls: { ca, cert, key, optional },
-  });
+  return connectReporting(
+    () => undefined,
+    endpoints.replaceAll('ws://', 'wss://'),
+    {
+      ...options,
+      tls: { ca, cert, key, optional },
+    },
+    internal,
+  );
 }
 
 interface Cluster {

@@ -1,7 +1,6 @@
 import {
   type Client,
   type ClientPorts,
-  connectWith,
   type Dial,
   type Leadership,
   RaftdError,
@@ -48,6 +47,8 @@ interface HostServices {
 /** The most concurrent operations per client. Further ones are skipped. */
 export const OPERATIONS_MAX = 12;
 
+/** A storm has one cluster, so its clients need not ask the spare hosts for another. */
+const ONE_CLUSTER = { allowsOtherClusters: true };
 const RECONNECT_MS: readonly [low: number, high: number] = [50, 500];
 
 /**
@@ -228,7 +229,7 @@ export class ClientIncarnation implements Worker {
     // The second client gets ids with a name of their own, because the order of writes is
     // guaranteed only within one client object.
     const ports = this.#createPorts(`${this.#run}x${(this.#otherClients += 1)}`);
-    return connectWith(ports, this.#host.addresses, { timeoutMs: 3_000 });
+    return connected(ports, this.#host.addresses, { timeoutMs: 3_000 }, ONE_CLUSTER);
   }
 
   /**
@@ -272,7 +273,7 @@ export class ClientIncarnation implements Worker {
   async #connect(): Promise<void> {
     const callTimeoutMs = this.rng.pick(CALL_TIMEOUTS_MS);
     const { addresses, plan } = this.#host;
-    const limits = clientLimitsUnder(plan.profile.load);
+    const limits = { ...clientLimitsUnder(plan.profile.load), ...ONE_CLUSTER };
     for (;;) {
       try {
         this.#client = await connected(this.#ports, addresses, { callTimeoutMs }, limits);

@@ -17,7 +17,11 @@ export function addStatusCommand(program: Command, globals: () => GlobalOptions)
     .description('show the state of every node; exit code 5 without a leader or with two clusters')
     .option('-w, --watch', 'repeat every second until interrupted')
     .action((options: { readonly watch?: true }) =>
-      (options.watch ? watch : status)({ ...globals(), explainsWait: true }),
+      (options.watch ? watch : status)({
+        ...globals(),
+        explainsWait: true,
+        allowsOtherClusters: true,
+      }),
     );
 }
 

@@ -27,7 +27,7 @@ export function addDoctorCommand(program: Command, globals: () => GlobalOptions)
   program
     .command('doctor')
     .description('find problems in the cluster and suggest remedies; exit code 5 if a check fails')
-    .action(() => doctor({ ...globals(), explainsWait: true }));
+    .action(() => doctor({ ...globals(), explainsWait: true, allowsOtherClusters: true }));
 }
 
 function doctor(globals: GlobalOptions): Promise<void> {

@@ -15,6 +15,8 @@ export interface ConnectionOptions {
    * terminal.
    */
   readonly explainsWait?: boolean;
+  /** Set by the commands that report endpoints of several clusters, instead of refusing them. */
+  readonly allowsOtherClusters?: boolean;
   /** The format of the results (`--output`). */
   readonly output: OutputFormat;
 }
@@ -33,7 +35,7 @@ export async function connectTo(
   globals: ConnectionOptions,
   options: ConnectOptions,
 ): Promise<Client> {
-  const { endpoints, timeoutMs } = globals;
+  const { endpoints, timeoutMs, allowsOtherClusters } = globals;
   const settled = new AbortController();
   const probe = setTimeout(() => {
     if (globals.explainsWait ?? process.stderr.isTTY) void explainWait(endpoints, settled.signal);
@@ -41,7 +43,9 @@ export async function connectTo(
   try {
     // The work runs in child processes and never blocks this one, so it needs no keep-alive thread.
     const asked = { timeoutMs, callTimeoutMs: timeoutMs, keepAlive: 'main', ...options } as const;
-    const client = await connectReporting((text) => warn(globals, text), endpoints, asked);
+    const client = await connectReporting((text) => warn(globals, text), endpoints, asked, {
+      allowsOtherClusters,
+    });
     // Do not release at exit: the user's command runs on until the watchdog has stopped it.
     coreOf(client).setHandOverAtExit(false);
     return client;
@@ -73,7 +77,8 @@ function warn({ output }: Pick<ConnectionOptions, 'output'>, message: string): v
 async function explainWait(endpoints: string, signal: AbortSignal): Promise<void> {
   try {
     const options = { timeoutMs: PROBE_MS, signal };
-    await (await connectReporting(() => undefined, endpoints, options)).close();
+    const internal = { allowsOtherClusters: true };
+    await (await connectReporting(() => undefined, endpoints, options, internal)).close();
   } catch (error) {
     if (signal.aborted || !(error instanceof RaftdError)) return;
     const reasons = reasonsOf(error) || `no reply from ${endpoints}`;
