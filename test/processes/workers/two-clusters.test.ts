@@ -25,7 +25,7 @@ test('two single nodes in one list of endpoints are refused, and one of them is 
   await expect
     .poll(() => raftctl('put', 'k', 'v'))
     .toMatchObject({ stderr: expect.stringContaining('same --peers') });
-  expect((await raftctl('doctor')).stdout).toContain('another cluster');
+  expect((await raftctl('doctor')).stdout).toContain('Two clusters');
 
   await other[Symbol.asyncDispose]();
   await using client = await connect(both);

@@ -44,7 +44,9 @@ export class KeepAliveWorker {
     this.#task = task;
     this.#heartbeat = new Heartbeat(task.pulse);
     const outside = { ...ports, startKeeper: undefined };
-    this.#core = new ClientCore(outside, new Endpoints(task.addresses, ports.random), task.options);
+    // The main thread has checked the endpoints.
+    const options = { ...task.options, allowsOtherClusters: true };
+    this.#core = new ClientCore(outside, new Endpoints(task.addresses, ports.random), options);
     const report = (): void =>
       ports.report({ type: 'ready', canKill: ports.killProcess !== undefined });
     const { background } = task.options;
