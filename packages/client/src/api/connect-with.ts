@@ -48,8 +48,8 @@ export interface ConnectOptions extends SecurityOptions {
   readonly keepAlive?: 'main' | 'worker' | undefined;
   /**
    * How long the keep-alive thread renews leases while the main thread is blocked. Failover from a
-   * hung process takes this much longer. Default: 5,000 with `keepAlive: 'worker'`, and otherwise an
-   * hour. Without `keepAlive`, a job's `runTimeoutMs` replaces this limit.
+   * hung process takes this much longer. Default: 5,000 with `keepAlive: 'worker'`, and otherwise
+   * an hour. Without `keepAlive`, a job's `runTimeoutMs` replaces this limit.
    */
   readonly blockedMaxMs?: number | undefined;
   /** The default display name in elections and locks. Default: the host name. */

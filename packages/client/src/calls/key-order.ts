@@ -2,11 +2,12 @@
 // applied before their last one.
 
 import type { ByteString, ClientCommand } from '@raftd/protocol';
+import { QueueSet } from '@raftd/queues';
 import type { ByteRange } from '../keys/keys.js';
 
 export class KeyOrder {
   /** The ranges of the deletes that have sent their first part, and may have to send more. */
-  readonly deleting: Set<ByteRange> = new Set();
+  readonly deleting: QueueSet<ByteRange> = new QueueSet();
   /** The puts that may have to be repeated, by key, as long as they are that key's last write. */
   readonly #lastPuts = new Map<ByteString, object>();
 
