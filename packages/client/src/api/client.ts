@@ -270,7 +270,8 @@ export class Client {
   #recipeHost(): RecipeHost {
     const { requests, holdings, outage, ports, metrics, router, attempts } = this.#core;
     const hasLeader = (): boolean => router.leader() !== undefined;
-    return { client: this, requests, holdings, outage, ports, metrics, attempts, hasLeader };
+    const parts = { requests, holdings, outage, ports, metrics, attempts };
+    return { client: this, ...parts, shutdown: this.#core.shutdown.signal, hasLeader };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -38,6 +38,8 @@ export interface MemberLease {
   readonly stop: AbortSignal;
   /** Set by an election on this lease that has crashed soon after its previous holder did. */
   followsCrash: boolean;
+  /** How many elections on this lease wait for their bodies, each up to its `stuckAfterMs`. */
+  bodies: number;
 }
 
 /** What one client gives up when its process exits. */

@@ -40,7 +40,7 @@ export interface ReclaimOptions {
   readonly reclaim?: boolean | undefined;
 }
 
-const STUCK_AFTER_MS = 30_000;
+export const STUCK_AFTER_MS = 30_000;
 
 type Settled<T> =
   | { readonly type: 'returned'; readonly value: T }
@@ -106,7 +106,9 @@ export async function work<T>(
     const { loss } = grant;
     throw isInvoluntary(loss?.reason) || isCausedByAbort(result.error, loss) ? loss : result.error;
   };
+  if (member) member.bodies += 1;
   const end = await traceHold(grant, !leader, () => settled(core, grant, options, body), check);
+  if (member) member.bodies -= 1;
   unlink();
   const { loss } = grant;
   let bodyEnd = end === 'stuck' ? end : end.type === 'threw' ? thrown(end.error, loss) : end.type;

@@ -6,7 +6,6 @@ import type { LeaseContext } from '../core/contexts.js';
 import { isStuck, mayCampaignLater } from '../base/error-classes.js';
 import { hasCode } from '../base/errors.js';
 import { runAsHolder } from '../base/scopes.js';
-import { runLastingBody } from '../warnings/returned-at-once.js';
 import { enterLoop } from '../warnings/self-wait.js';
 import { callOnError, warnOfError } from '../warnings/unhandled-errors.js';
 import { eitherSignal, pause } from '../time/waiting.js';
@@ -20,6 +19,7 @@ import {
 } from './campaign.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
+import { isOwnBody, runLastingBody } from './lasting-body.js';
 import { Leadership } from './leadership.js';
 import { Predecessor } from './predecessor-crash.js';
 import type { RunCall } from './start-run.js';
@@ -112,6 +112,7 @@ export async function run(
   } catch (error) {
     // The error must not end the process if the program is stopping or an outage cost the lease.
     // With `onError`, the latter stays fatal, or the service would stay up without campaigning.
+    // `startRun` overrides this for a body that works on after a loss.
     const isLost = onError === undefined && (isStuck(error) || options.onLease?.held === false);
     if (signal.aborted || core.shutdown.isRequested || isLost) call.isFatal = false;
     throw error;
@@ -200,9 +201,9 @@ async function lead(
   try {
     const run = { name: grant.facts.election, signal: grant.signal };
     const leadership = new Leadership(core, grant);
-    await runLastingBody(core.ports, run, () =>
-      runAsHolder(core.origin, grant, [leadership], () => body(leadership)),
-    );
+    const call = (): unknown =>
+      runAsHolder(core.origin, grant, [leadership], () => body(leadership));
+    await (isOwnBody(body) ? call() : runLastingBody(core.ports, run, call));
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
     await viewOf(core, grant)

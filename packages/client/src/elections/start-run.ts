@@ -2,6 +2,8 @@
 // happens to a failure that the caller does not handle.
 
 import { rejectExtra } from '../arguments/count.js';
+import { isInvoluntary } from '../base/endings.js';
+import { isStuck } from '../base/error-classes.js';
 import { LeadershipLostError, RaftdError } from '../base/errors.js';
 import { weakly } from '../base/scopes.js';
 import type { LeaseContext } from '../core/contexts.js';
@@ -67,7 +69,7 @@ export function startRun<Options extends Signals, Body, T>(
     reject(error);
     if (call.isHandled) return;
     const isQuiet = isRequestedStop(core, options, error);
-    if (call.isFatal && !isQuiet) return;
+    if ((call.isFatal && !isQuiet) || worksOnAfterLoss(core, options, error)) return;
     result.ignoreRejection();
     if (isQuiet) return;
     const what = `run() of "${String(name)}" has ended with an error that nothing handles`;
@@ -76,6 +78,22 @@ export function startRun<Options extends Signals, Body, T>(
   };
   weakly(() => core.background(run(options, body, call).then(resolve, onError)));
   return result;
+}
+
+/**
+ * Whether the error says that the body still runs long after its grant was lost. Only the end of the
+ * process stops that work. A program that is stopping ends by itself, and a body that has exceeded
+ * `maxHoldMs` is only slow.
+ */
+function worksOnAfterLoss(
+  core: LeaseContext,
+  options: Signals | undefined,
+  error: unknown,
+): boolean {
+  if (!isStuck(error) || core.shutdown.isRequested || options?.signal?.aborted) return false;
+  const { cause } = error as Error;
+  const reason = cause instanceof LeadershipLostError ? cause.reason : undefined;
+  return isInvoluntary(reason) && reason !== 'held-too-long';
 }
 
 /** Whether the error says only that the program closed the client or aborted the call. */

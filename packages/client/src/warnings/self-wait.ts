@@ -5,6 +5,7 @@
  * All copies of this module in a process share their state, because a reload or a bundler can load
  * several. To change the layout of that state, use new symbols.
  */
+import { invalidArgument } from '../base/errors.js';
 import type { Cancel, ClientPorts } from '../base/ports.js';
 import { enclosingScopes, type Origin, type Scope, shared } from '../base/scopes.js';
 import { OnceWarning } from './warn-once.js';
@@ -119,7 +120,11 @@ export interface LoopCall {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Records a call until the returned function is called, and warns if it is a duplicate. */
+/**
+ * Records a call until the returned function is called, and warns if it is a duplicate. Throws if
+ * the same client already runs these jobs or shards: they never take turns, so the work of one call
+ * would be left undone. Another client may be a second worker, as in a test.
+ */
 export function enterLoop(host: Host, { method, name, worker, signal }: LoopCall): Cancel {
   const { origin, closing, shutdown } = host;
   const all = shared(origin.process, 'raftd.loops', () => new Map<string, Set<Loop>>());
@@ -128,7 +133,14 @@ export function enterLoop(host: Host, { method, name, worker, signal }: LoopCall
   const stops = [closing, shutdown.signal, signal];
   const own = { origin, isStopping: () => stops.some((stop) => stop?.aborted === true) };
   const isRival = (other: Loop): boolean => !other.isStopping() && isSame(other.origin, origin);
-  if (!own.isStopping() && [...loops].some(isRival)) {
+  const rivals = own.isStopping() ? [] : [...loops].filter(isRival);
+  if ((method === 'schedule' || method === 'shards') && rivals.some((it) => it.origin === origin)) {
+    const reason =
+      `${JSON.stringify(name)} is already used by a ${method}() of this client; give each call ` +
+      'a name of its own, or abort the signal of the earlier call first, as on a hot reload';
+    throw invalidArgument('name', reason);
+  }
+  if (rivals.length > 0) {
     const text =
       `${method}() of ${JSON.stringify(name)} is already running in this process, and the ` +
       'earlier call keeps its work; abort the signal of that call first, as on a hot reload';

@@ -95,7 +95,7 @@ describe.each([
   ],
 ])('a second call of %s', (_, start) => {
   it('warns once', async () => {
-    expect(await warningsAfter(start(client), start(client))).toBe(1);
+    expect(await warningsAfter(start(client), start(second))).toBe(1);
   });
 
   it('warns through a client that has not connected yet', async () => {
@@ -125,7 +125,8 @@ it('does not warn about workers with different names, except those of a job', as
   await both((candidate) => client.election('e').run({ candidate }, untilStopped));
   await both(() => client.group('g').run({}, untilStopped));
   expect(await both((id) => client.shards('s', { count: 2, id }, () => {}))).toBe(0);
-  const schedule = (candidate) => client.schedule('j', { cron: '@daily', candidate }, () => {});
+  const schedule = (candidate) =>
+    (candidate === 'a' ? client : second).schedule('j', { cron: '@daily', candidate }, () => {});
   expect(await both(schedule)).toBe(1);
 });
 

@@ -17,6 +17,7 @@ import { DeploymentWatch } from './deployment.js';
 import { Isolation, isolationOf } from './crash-isolation.js';
 import { leaveOut, passOver, runStart, type SkipOrigin } from './history-entries.js';
 import type { LeaderContext } from './leader-context.js';
+import { campaignFor } from './lost-attempts.js';
 import {
   chooseTick,
   dueTicks,
@@ -282,7 +283,7 @@ export async function schedule(
   const plan = makePlan(host, name, options, job);
   using reporter = new JobReporter(host, plan);
   using deployment = new DeploymentWatch(host.ports);
-  await host.client.election(name).run(plan.run, (leadership) => {
+  await campaignFor(host, plan, (leadership) => {
     reporter.onElected();
     leadership.on('lost', (loss) => reporter.onLost(loss));
     return new JobLeader({ host, plan, deployment, leadership }).lead();
