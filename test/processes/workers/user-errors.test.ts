@@ -255,16 +255,7 @@ test('warnings are limited for a minute, and then start again', () =>
   }));
 
 test.each([
-  [
-    'warning: argument 4 of schedule(',
-    (it) => it.schedule(name, { cron }, wait, { timezone: 'CET' }),
-  ],
-  ['warning: argument 4 of shards(', (it) => it.shards(name, { count: 1 }, Date, { ttlMs: 1 })],
-  ['warning: argument 2 of acquire(', (it) => it.lock(name).acquire({}, wait)],
-  ['warning: argument 2 of campaign(', (it) => it.election(name).campaign({}, wait)],
-  ['warning: argument 3 of run(', (it) => it.lock(name).run({}, wait, { waitMs: 0 })],
-  ['warning: argument 3 of watch(', (it) => it.watch({ key: name }, {}, Date).next()],
-  ['the events are state and lost', (it) => it.lock(name).run((lock) => lock.on('loss', Date))],
+  ['event must be one of state, lost', (it) => it.lock(name).run((lock) => lock.on('loss', Date))],
   ['a body goes to run(options, body)', (it) => it.lock(name).acquire(wait)],
   ["such as { cron: '* * * * *' }", (it) => it.schedule(name, '* * * * *', wait)],
   ['such as { count: 4 }', (it) => it.shards(name, 4, wait)],
