@@ -20,7 +20,10 @@ const say = (message: object): Promise<void> =>
 void main();
 
 async function main(): Promise<void> {
-  const client = await connect(endpoints, { keepAlive, blockedMaxMs });
+  const client = await connect(endpoints, {
+    keepAlive,
+    blockedMaxMs: keepAlive === 'main' ? undefined : blockedMaxMs,
+  });
   const options = { candidate: 'blocked', ttlMs, onStuck };
   await client.election(election).run(options, async (leadership) => {
     await say({ token: leadership.token.toString() });

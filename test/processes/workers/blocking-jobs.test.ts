@@ -25,7 +25,8 @@ const blocking = (ms = 4_500) => `
   let calls = 0;
   const options = { cron: '@every 1s', ttlMs: 3000 };
   await client.schedule(name, options, async () => {
-    if (++calls === 1) return void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${ms});
+    const cell = new Int32Array(new SharedArrayBuffer(4));
+    if (++calls === 1) return void Atomics.wait(cell, 0, 0, ${ms});
     const runs = await client.job(name).runs();
     console.log(runs.at(-1).result);
     void client.shutdown();

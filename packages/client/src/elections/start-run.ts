@@ -81,9 +81,9 @@ export function startRun<Options extends Signals, Body, T>(
 }
 
 /**
- * Whether the error says that the body still runs long after its grant was lost. Only the end of the
- * process stops that work. A program that is stopping ends by itself, and a body that has exceeded
- * `maxHoldMs` is only slow.
+ * Whether the error says that the body still runs long after its grant was lost. Only the end of
+ * the process stops that work. A program that is stopping ends by itself, and a body that has
+ * exceeded `maxHoldMs` is only slow.
  */
 function worksOnAfterLoss(
   core: LeaseContext,

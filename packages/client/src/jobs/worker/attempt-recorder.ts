@@ -65,8 +65,8 @@ export class AttemptRecorder {
   }
 
   /**
-   * Prepares an attempt. The keep-alive thread keeps its lease from before its start is stored until
-   * its result is, because another job of this process can block at any time in between.
+   * Prepares an attempt. The keep-alive thread keeps its lease from before its start is stored
+   * until its result is, because another job of this process can block at any time in between.
    */
   async start(tick: Unfinished, request: JobRequest | undefined): Promise<StartedAttempt> {
     const { host, leadership } = this.#context;
