@@ -299,8 +299,8 @@ export const LOCK_BUGS: readonly Mutant[] = [
   }),
   mutant('P143', 'a', 'requests a permit without setting the permit count', {
     file: SEMAPHORE,
-    anchor: 'if (permits === undefined) return waitMs;',
-    replacement: 'if (permits === undefined || permits > 0) return waitMs;',
+    anchor: 'if (this.#isConfigured) return waitMs;',
+    replacement: 'if (this.#isConfigured || (permits ?? 0) > 0) return waitMs;',
     caughtBy: ['L4'],
     quickSeed: 3,
   }),
