@@ -13,7 +13,7 @@ import OpenAI from 'openai';
 import { beforeAll, describe, expect, test } from 'vitest';
 
 import { docsPage } from '../../src/page.js';
-import { newName, runWorker, shared, startWorker } from './exiting-worker.js';
+import { newName, runWorker, shared } from './exiting-worker.js';
 
 const [[, ...KINDS], , ...ROWS] = /^\| Event \| Election .*?(?=\n\n)/ms
   .exec(docsPage('reference/client'))[0]
@@ -141,8 +141,8 @@ describe.each(ROWS)('%s', (row, ...cells) => {
   test.each(KINDS)('%s', async (kind) => {
     const [event, expected, name] = [EVENTS[row], cells[KINDS.indexOf(kind)], newName()];
     if (expected === 'No such option') {
-      const [text] = await once(startWorker(programOf(kind, event)).child.stderr, 'data');
-      return expect(`${text}`).toContain('is not supported here');
+      const { stdout } = await runWorker(programOf(kind, event), { name });
+      return expect(stdout).toBe('Rejects with `INVALID_ARGUMENT`\n');
     }
     // On a busy host, the default limits could pass before a release is confirmed.
     const options = { name, releaseTimeoutMs: 60_000, callTimeoutMs: 60_000 };
