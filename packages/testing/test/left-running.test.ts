@@ -50,13 +50,14 @@ describe.each(Object.entries(CALLS))('%s that nothing awaits', (kind, start) => 
     return old;
   }
 
-  test('ends the process if it was replaced and ignores its signal', () =>
+  // An attempt is finite work, and its worker may serve other things than the job.
+  test('ends the process if it was replaced and ignores its signal, unless it is a job', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       await replaced(cluster, never);
       await cluster.advance(29_000);
       expect(fatal).toEqual([]);
       await cluster.advance(3_000);
-      expect(fatal).toEqual(['stuck']);
+      expect(fatal).toEqual(kind === 'job' ? [] : ['stuck']);
     }));
 
   test('does not if it only stops slowly', () =>
@@ -111,25 +112,6 @@ test('shards keep a stuckAfterMs above that of a group', () =>
     await cluster.advance(2_000);
     expect(fatal).toEqual(['stuck']);
   }));
-
-test.each([
-  ['has ended', {}, 100_000],
-  ['has had another runTimeoutMs', { runTimeoutMs: 40_000 }, 85_000],
-])("a job's only worker repeats a lost attempt when that %s", (_, options, afterMs) =>
-  withTestCluster(ONE_NODE, async (cluster) => {
-    const client = await cluster.connect();
-    let attempts = 0;
-    void client.schedule('x', { ...job, ...options }, () =>
-      ++attempts === 1 ? cluster.advance(100_000) : never(),
-    );
-    await cluster.until(() => attempts === 1);
-    await freeze(cluster, client);
-    await cluster.advance(afterMs - 16_000);
-    expect(attempts).toBe(1);
-    await cluster.advance(3_000);
-    expect([attempts, fatal]).toEqual([2, []]);
-  }),
-);
 
 describe.each(Object.entries(LASTING))('%s with a body that returns at once', (kind, start) => {
   /** Starts three replicas, and returns those whose timer runs. */

@@ -270,8 +270,7 @@ export class Client {
   #recipeHost(): RecipeHost {
     const { requests, holdings, outage, ports, metrics, router, attempts } = this.#core;
     const hasLeader = (): boolean => router.leader() !== undefined;
-    const parts = { requests, holdings, outage, ports, metrics, attempts };
-    return { client: this, ...parts, shutdown: this.#core.shutdown.signal, hasLeader };
+    return { client: this, requests, holdings, outage, ports, metrics, attempts, hasLeader };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -41,8 +41,6 @@ export interface RecipeHost {
   readonly requests: Caller;
   readonly holdings: Holdings;
   readonly outage: OutageWarning;
-  /** Aborts when `shutdown()` starts. */
-  readonly shutdown: AbortSignal;
   readonly attempts: AttemptKeepAlive | undefined;
   readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'random' | 'randomId' | 'process'>;
   /** Whether the client is connected to a Raft leader. */

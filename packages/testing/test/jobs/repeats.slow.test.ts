@@ -64,11 +64,8 @@ describe('a job that blocks its event loop', () => {
   test('also runs three times if it then goes on beyond stuckAfterMs', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       const job = ({ block }) => block(11_000).then(() => cluster.advance(40_000));
-      const { untilEnded, workers } = await replicas(cluster, 4, job);
-      const reasons = [];
-      for (const { done } of workers) done.catch(({ reason }) => reasons.push(reason));
+      const { untilEnded } = await replicas(cluster, 4, job);
       expect((await untilEnded()).lastRun).toMatchObject({ attempt: 3, result: 'failed' });
-      expect(reasons).toEqual(Array(3).fill('stuck'));
     }));
 
   test('gets three more attempts from a retry', () =>

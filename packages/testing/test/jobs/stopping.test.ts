@@ -71,6 +71,13 @@ const FINISHES = {
     ({ client, charge }) =>
     (it) =>
       client.put(it, '').then(() => charge(it)),
+  'looks at a job':
+    ({ client, charge }) =>
+    (it) =>
+      client
+        .job('job')
+        .show()
+        .then(() => charge(it)),
   'has finished with a lock':
     ({ client, charge }) =>
     (it) =>

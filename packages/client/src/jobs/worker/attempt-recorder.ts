@@ -21,7 +21,6 @@ import { type AttemptEnd, Attempts } from './run-attempt.js';
 import * as blocking from './blocked-attempts.js';
 import { notifySkipped, runStart } from './history-entries.js';
 import type { LeaderContext } from './leader-context.js';
-import { LostAttempt } from './lost-attempts.js';
 import { OutageWatch } from './outage.js';
 import type { RequestTracker } from './request-tracker.js';
 import { type Verdict, verdictOn } from './verdict.js';
@@ -123,7 +122,7 @@ export class AttemptRecorder {
       void blocking.noteLateEnd(this.#context, running, end, outage.wasBlocked);
     if (end.type === 'stopped' && end.abandoned !== undefined) {
       await this.#abandon(end.tick.idempotencyKey, end.abandoned);
-      throw isInvoluntary(leadership.loss?.reason) ? new LostAttempt(end.abandoned) : end.error;
+      throw end.error;
     }
     const endedAtMs = running.startedAtMs + Math.round(host.ports.clock.monotonicMs() - startMs);
     const isReported = ['failed', 'timed-out', 'busy'].includes(end.type);

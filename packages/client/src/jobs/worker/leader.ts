@@ -8,6 +8,8 @@ import {
   whyPeriodIsTaken,
 } from '@raftd/jobs';
 import { retryDelayMs } from '../../calls/back-off.js';
+import { ownBody } from '../../elections/lasting-body.js';
+import type { Leadership } from '../../elections/leadership.js';
 import { pause, withEitherSignal } from '../../time/waiting.js';
 import { ClusterClock } from '../timing/cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
@@ -17,7 +19,6 @@ import { DeploymentWatch } from './deployment.js';
 import { Isolation, isolationOf } from './crash-isolation.js';
 import { leaveOut, passOver, runStart, type SkipOrigin } from './history-entries.js';
 import type { LeaderContext } from './leader-context.js';
-import { campaignFor } from './lost-attempts.js';
 import {
   chooseTick,
   dueTicks,
@@ -283,9 +284,10 @@ export async function schedule(
   const plan = makePlan(host, name, options, job);
   using reporter = new JobReporter(host, plan);
   using deployment = new DeploymentWatch(host.ports);
-  await campaignFor(host, plan, (leadership) => {
+  const lead = (leadership: Leadership): Promise<void> => {
     reporter.onElected();
     leadership.on('lost', (loss) => reporter.onLost(loss));
     return new JobLeader({ host, plan, deployment, leadership }).lead();
-  });
+  };
+  await host.client.election(name).run(plan.run, ownBody(lead));
 }
