@@ -159,12 +159,12 @@ test("commands show and take dates in the job's zone, and a doubtful skip asks",
     .poll(() => text('job', 'ticks', 'dated', '--from', '2020-01-02', '--to', '2020-01-03'))
     .toMatch(/DATE\n2020-01-03T00:30:00\+09:00 +failed .*\n2020-01-02 +missing .*2020-01-02\n$/);
   for (const args of [['job', 'show', 'dated'], ['doctor']])
-    expect(await text(...args)).toContain('raftctl job retry dated 2020-01-02');
+    expect(await text(...args)).toContain('raftctl job retry dated --all-failed');
   expect(await text('job', 'retry', 'dated', '2020-01-02')).toMatch(/: retry 2020-01-02\n/);
   await expect.poll(() => text('job', 'runs', 'dated')).toMatch(/\n2020-01-02 +1 +succeeded/);
 
   const skip = terminal(context, ['job', 'skip', 'dated']);
-  const asked = expect.stringMatching(/next tick, 2090-01-01T.*failed tick 2020-01-03T.*Continue/s);
+  const asked = expect.stringMatching(/next tick, 2090-01-01T.*open tick 2020-01-03T.*Continue/s);
   expect(skip('n\n')).toMatchObject({ status: 2, stdout: asked });
   expect((await job('show', 'dated')).requests).toEqual([]);
   expect(skip('y\n')).toMatchObject({ status: 0, stdout: asked });

@@ -155,6 +155,7 @@ describe('nextTicks', () => {
     [{ count: 0 }, 'count must be a whole number from 1 to 1000'],
     [{ timeZone: 'Europe/Berlin' }, 'did you mean timezone?'],
     [{ tz: 'Europe/Berlin' }, 'did you mean timezone?'],
+    [{ until: '2030-01-01' }, 'until is not supported'],
     [{ from: 'tomorrow' }, 'from must be'],
     ['Europe/Berlin', 'options must be an object'],
   ])('refuses the options %j', (options, message) => {

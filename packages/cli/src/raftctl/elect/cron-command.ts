@@ -15,7 +15,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .addOption(
       choiceOption(
         '--missed <POLICY>',
-        'which missed runs to start after an outage (default: the latest; dates without a run stay open)',
+        'which missed runs to start (default: the latest, and earlier dates stay open)',
         MISSED,
       ),
     )

@@ -1,6 +1,8 @@
 import { Calendar, type TimeInput, toSpan, toWhen } from '@raftd/jobs';
+import { checkArgumentCount } from '../../arguments/count.js';
+import { checkOptions } from '../../arguments/options.js';
+import { NEXT_TICKS } from '../../arguments/shapes.js';
 import { checkInteger, checkObject } from '../../arguments/values.js';
-import { invalidArgument } from '../../base/errors.js';
 
 export interface NextTicksOptions {
   /** An IANA time zone. Default: UTC, as for `schedule()`. */
@@ -20,10 +22,9 @@ const COUNT_MAX = 1_000;
  */
 export function nextTicks(cron: string, options: NextTicksOptions = {}): Date[] {
   checkObject('options', options, "an object, such as { timezone: 'Europe/Berlin' }");
+  checkArgumentCount(arguments, 2);
+  checkOptions(NEXT_TICKS, options);
   const { timezone, count = 5 } = options;
-  const misspelled = Object.keys(options).find((name) => /^(tz|(time.?)?zone)$/i.test(name));
-  if (misspelled !== undefined && timezone === undefined && Reflect.get(options, misspelled))
-    throw invalidArgument(misspelled, 'is not supported here: did you mean timezone?');
   checkInteger('count', count, 1, COUNT_MAX);
   const calendar = new Calendar(cron, timezone);
   const from = toWhen('from', options.from ?? Date.now());
