@@ -103,6 +103,20 @@ test('raftctl job and doctor show why a run failed, and a retry has the same key
     expect((await shared.raftctl(['job', command, 'nigthly'])).code).toBe(3);
 });
 
+test('years without an instance stay open, until the command that doctor gives has run', async () => {
+  const year = new Date().getUTCFullYear();
+  await shared.client.put('schedule/away', JSON.stringify({ tick: `${year - 3}-06-01T00:00:00Z` }));
+  const { tick, said } = startCron('away', 'true', ['--timezone', 'UTC'], '@yearly');
+  const nextYear = async () => Number((await tick())[0].slice('away@'.length, 9));
+  expect(await nextYear()).toBe(year);
+  await said(/warning: job 'away': dropped/);
+  const { stdout } = await shared.raftctl(['doctor']);
+  const [, command] = /away: 2 ticks up to \S+ are open: run "raftctl (.*?)"/.exec(stdout);
+  await shared.raftctl(command.split(' '));
+  expect([await nextYear(), await nextYear()]).toEqual([year - 2, year - 1]);
+  await expect.poll(async () => (await shared.client.job('away').show()).state).toBe('idle');
+});
+
 test('--keep-stderr stores no part of a password, wherever the kept text begins', async () => {
   const script = `printf "postgres://app:%0200d@db is ${'x'.repeat(600)}" 7 >&2; exit 3`;
   startCron('secret', script, ['--keep-stderr']);

@@ -322,6 +322,22 @@ test('the calendar shows a date without a tick, until it is run', async (context
   expect(errors).toEqual([]);
 });
 
+test('nights without a worker show as open, with the command for them', async (context) => {
+  const { page, errors, see } = await open(context, {});
+  await using cluster = await startCluster({ nodes: 1 });
+  await using client = await connect(cluster.endpoints);
+  await client.put('schedule/billing', JSON.stringify({ tick: new Date(Date.now() - 3 * DAY_MS) }));
+  const options = { cron: '@daily', timezone: 'UTC', onNotice: () => undefined };
+  client.schedule('billing', options, () => undefined).catch(() => undefined);
+  await page.goto(`http://${cluster.address('n1')}/`);
+  await see('Jobs that need attention', /ticks up to \S+ are open/);
+  await page.goto(`http://${cluster.address('n1')}/#job=billing`);
+  await see('Ticks', 'raftctl job retry billing --all-failed');
+  await page.getByRole('img', { name: ': dropped' }).first().waitFor();
+  await see('Runs', 'dropped');
+  expect(errors).toEqual([]);
+});
+
 /** Makes one night fail, and one charge of another wait for a lock that the test holds. */
 const obstacles = (failingDay: string, waitingDay: string) => `
   DELETE FROM customers WHERE id > 6;
