@@ -33,8 +33,7 @@ export async function inlineWorker(root: string): Promise<void> {
     external: [...OPTIONAL_ADDONS, './worker-source.js'],
     metafile: true,
     banner: { js: "'use strict';" },
-    minifyWhitespace: true,
-    minifySyntax: true,
+    minify: true,
   });
   const source = JSON.stringify(outputFiles.map(({ text }) => text).join(''));
   const path = join(root, 'packages/client/dist/keep-alive-thread/worker-source.js');
