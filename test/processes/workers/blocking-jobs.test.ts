@@ -37,6 +37,19 @@ test('a job whose first attempt blocks beyond the TTL runs once, and the program
   expect(await runWorker(blocking())).toMatchObject(ONCE);
 });
 
+test('the clients of a process share one thread, which outlasts the first of them', async () => {
+  const others = `
+    let threads = 0;
+    process.on('worker', () => (threads += 1));
+    const others = await Promise.all([1, 2, 3].map(() => connect(${JSON.stringify(shared.cluster.endpoints)})));
+    const run = (other, at) => new Promise((ran) => other.schedule(name + at, { cron: '@every 1s' }, ran));
+    await Promise.all(others.map(run));
+    setTimeout(() => others.forEach((other) => other.shutdown()), 300);
+    process.on('exit', () => console.log(threads > 1 ? threads : 'one'));`;
+  const stdout = `${ONCE.stdout}one\n`;
+  expect(await runWorker(others + blocking())).toMatchObject({ ...ONCE, stdout });
+});
+
 test('it also runs once with TLS and a login', async () => {
   await using cluster = await startCluster({ nodes: 1, secure: true });
   await using admin = await connect(cluster.endpoints, cluster.admin);

@@ -4,7 +4,7 @@ import type { Instant } from '../time/instant.js';
 import type { RenewalMetrics } from '../leases/renewal-metrics.js';
 import type { Security } from '../security/options.js';
 
-/** The start-up data of the keep-alive thread. It must be cloneable. */
+/** What the keep-alive thread needs to serve a client. It must be cloneable. */
 export interface WorkerTask {
   /** The addresses of the nodes, as HOST:PORT. */
   readonly addresses: readonly string[];
@@ -53,19 +53,21 @@ export type WorkerReport =
    */
   | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };
 
-/**
- * What the keep-alive thread receives at its start. `nowMs` is the main thread's monotonic clock.
- */
-export interface ThreadStart {
-  readonly task: WorkerTask;
-  readonly nowMs: number;
-}
+/** What the keep-alive thread is to do for one of the clients that it serves. */
+export type ClientOrder =
+  | WorkerCommand
+  | { readonly type: 'start'; readonly task: WorkerTask }
+  | { readonly type: 'stop' };
 
-/** A message to the keep-alive thread. One without a command answers `read-clock`. */
+/**
+ * A message to the keep-alive thread. `nowMs` is the main thread's monotonic clock. A message
+ * without an order answers `read-clock`.
+ */
 export interface ToThread {
   readonly nowMs: number;
-  readonly command: WorkerCommand | undefined;
+  readonly client?: number | undefined;
+  readonly order?: ClientOrder | undefined;
 }
 
 /** A message to the main thread. `read-clock` asks for a reading of its monotonic clock. */
-export type FromThread = WorkerReport | 'read-clock';
+export type FromThread = { readonly client: number; readonly report: WorkerReport } | 'read-clock';

@@ -1,9 +1,9 @@
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
 import { environmentOfProcess } from '../base/own-process.js';
-import type { StartKeeper } from '../base/ports.js';
+import type { KeeperThread, StartKeeper } from '../base/ports.js';
 import { ignoreAtExit } from '../base/process-exit.js';
-import type { FromThread, ThreadStart, ToThread, WorkerCommand, WorkerTask } from './messages.js';
+import type { FromThread, ToThread, WorkerTask } from './messages.js';
 
 /**
  * The flags in NODE_OPTIONS that each thread has for itself, and that affect its connections or
@@ -15,50 +15,83 @@ const THREAD_FLAGS = [
   /--tls.m(in|ax).v1\.\d/g,
 ];
 
-/** Starts the keep-alive thread. */
-export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
-  let worker: Worker | undefined;
-  let ended = false;
-  const end = (error: unknown): void => {
-    if (!ended) onEnd(error);
-    ended = true;
-  };
-  /** The commands that were posted while the script was loading. */
-  const early: (WorkerCommand | undefined)[] = [];
-  const post = (command?: WorkerCommand): void => {
-    if (worker === undefined) early.push(command);
-    else worker.postMessage({ nowMs: performance.now(), command } satisfies ToThread);
-  };
-  const start = async (): Promise<void> => {
+type Handlers = Parameters<StartKeeper>[1];
+
+/** The thread for the attempts of jobs. All clients share it, because a thread is expensive. */
+let shared: Thread | undefined;
+
+/** Starts a client's work in the keep-alive thread. `keepAlive: 'worker'` gets its own thread. */
+export const startKeeper: StartKeeper = (task, handlers) => {
+  if (task.options.threadRenews === 'all') return new Thread().serve(task, handlers);
+  shared ??= new Thread();
+  return shared.serve(task, handlers);
+};
+
+/** A keep-alive thread, which runs until its last client stops. */
+class Thread {
+  readonly #clients = new Map<number, Handlers>();
+  /** The messages that were posted while the script was loading. */
+  readonly #early: Omit<ToThread, 'nowMs'>[] = [];
+  #worker: Worker | undefined;
+  #lastClient = 0;
+
+  constructor() {
+    this.#start().catch((error: unknown) => this.#end(error));
+  }
+
+  serve(task: WorkerTask, handlers: Handlers): KeeperThread {
+    this.#lastClient += 1;
+    const client = this.#lastClient;
+    this.#clients.set(client, handlers);
+    this.#post({ client, order: { type: 'start', task } });
+    return {
+      post: (order) => this.#post({ client, order }),
+      stop: () => {
+        if (!this.#clients.delete(client)) return;
+        if (this.#clients.size === 0) this.#end(undefined);
+        else this.#post({ client, order: { type: 'stop' } });
+      },
+    };
+  }
+
+  async #start(): Promise<void> {
     // Load the thread's script on demand, because it is large and most programs do not use it.
     const { WORKER_SOURCE } = await import('./worker-source.js');
-    if (ended) return;
-    worker = createWorker(WORKER_SOURCE, task);
+    if (this.#clients.size === 0) return;
+    const worker = createWorker(WORKER_SOURCE);
+    this.#worker = worker;
     ignoreAtExit(worker);
-    worker.on('message', (message: FromThread) =>
-      message === 'read-clock' ? post() : onReport(message),
-    );
-    worker.on('error', end);
-    worker.on('exit', (code) => end(new Error(`the thread exited with code ${code}`)));
+    worker.on('message', (message: FromThread) => {
+      if (message === 'read-clock') this.#post({});
+      else this.#clients.get(message.client)?.onReport(message.report);
+    });
+    worker.on('error', (error) => this.#end(error));
+    worker.on('exit', (code) => this.#end(new Error(`the thread exited with code ${code}`)));
     // The thread must not keep the process alive. While a lease is held, the main thread keeps it
     // alive.
     worker.unref();
-    for (const command of early.splice(0)) post(command);
-  };
-  start().catch(end);
-  return {
-    post,
-    stop: () => {
-      ended = true;
-      void worker?.terminate();
-    },
-  };
-};
+    for (const message of this.#early.splice(0)) this.#post(message);
+  }
 
-function createWorker(source: string, task: WorkerTask): Worker {
+  #post(message: Omit<ToThread, 'nowMs'>): void {
+    if (this.#worker === undefined) this.#early.push(message);
+    else this.#worker.postMessage({ nowMs: performance.now(), ...message } satisfies ToThread);
+  }
+
+  /** Ends the thread, and tells the clients that have not stopped. */
+  #end(error: unknown): void {
+    if (shared === this) shared = undefined;
+    const clients = [...this.#clients.values()];
+    this.#clients.clear();
+    void this.#worker?.terminate();
+    for (const { onEnd } of clients) onEnd(error);
+  }
+}
+
+function createWorker(source: string): Worker {
   if (source === '')
     throw new Error('the keep-alive thread is not built: run node scripts/setup.mjs');
-  const workerData: ThreadStart = { task, nowMs: performance.now() };
+  const workerData: ToThread = { nowMs: performance.now() };
   const { NODE_OPTIONS = '', ...variables } = environmentOfProcess();
   const start = (flags: readonly string[]): Worker =>
     new Worker(source, {

@@ -1,36 +1,46 @@
+import { performance } from 'node:perf_hooks';
 import { parentPort, workerData } from 'node:worker_threads';
 import { isInitProcess, killProcess } from '../base/own-process.js';
 import { SILENT } from '../base/ports.js';
 import { realPorts } from '../core/real-ports.js';
 import { prepareAbort } from './abort.js';
 import { MainClock } from './main-clock.js';
-import type { FromThread, ThreadStart, ToThread } from './messages.js';
-import { KeepAliveWorker } from './worker.js';
+import type { FromThread, ToThread, WorkerTask } from './messages.js';
+import { KeepAliveWorker, type WorkerPorts } from './worker.js';
 
 // The entry point of the keep-alive thread.
 
 /** How many readings of the main thread's clock to request at the start. Each command adds one. */
 const CLOCK_READINGS = 16;
 
-const { task, nowMs } = workerData as ThreadStart;
-const ports = realPorts(SILENT, task.security);
-const mainClock = new MainClock(() => ports.clock.monotonicMs(), nowMs);
+const { nowMs } = workerData as ToThread;
+const mainClock = new MainClock(() => performance.now(), nowMs);
 const send = (message: FromThread): void => parentPort?.postMessage(message);
-// Only `keepAlive: 'worker'` kills, and `prepareAbort` changes the whole process.
-const mayKill = task.options.threadRenews === 'all';
-const worker = new KeepAliveWorker(
-  {
+const workers = new Map<number, KeepAliveWorker>();
+
+function start(client: number, task: WorkerTask): void {
+  const ports = realPorts(SILENT, task.security);
+  // Only `keepAlive: 'worker'` kills, and `prepareAbort` changes the whole process.
+  const mayKill = task.options.threadRenews === 'all';
+  const own: WorkerPorts = {
     ...ports,
     clock: { ...ports.clock, monotonicMs: () => mainClock.nowMs() },
-    report: send,
+    report: (report) => send({ client, report }),
     killProcess: mayKill && isInitProcess() ? prepareAbort() : killProcess,
-  },
-  task,
-);
+  };
+  workers.set(client, new KeepAliveWorker(own, task));
+}
+
 let readings = 0;
-parentPort?.on('message', ({ nowMs, command }: ToThread) => {
+parentPort?.on('message', ({ nowMs, client = 0, order }: ToThread) => {
   mainClock.onReading(nowMs);
-  if (command !== undefined) return worker.onCommand(command);
+  if (order?.type === 'start') return start(client, order.task);
+  if (order?.type === 'stop') {
+    workers.get(client)?.close();
+    workers.delete(client);
+    return;
+  }
+  if (order !== undefined) return workers.get(client)?.onCommand(order);
   readings += 1;
   if (readings < CLOCK_READINGS) send('read-clock');
 });

@@ -74,6 +74,12 @@ export class KeepAliveWorker {
     }
   }
 
+  /** Closes the connection. The leases belong to the main thread, and stay as they are. */
+  close(): void {
+    for (const lease of [...this.#leases.values()]) lease.lose('resigned');
+    void this.#core.close();
+  }
+
   /** Starts renewing a lease that the main thread has handed over. */
   #keep(order: WorkerCommand & { type: 'keep' }): void {
     const { lease: id, instance, ttlMs, sentAtMs, memory } = order;
