@@ -113,7 +113,9 @@ test('shards keep a stuckAfterMs above that of a group', () =>
     expect(fatal).toEqual(['stuck']);
   }));
 
-describe.each(Object.entries(LASTING))('%s with a body that returns at once', (kind, start) => {
+describe.each(['election', 'group'])('%s with a body that returns at once', (kind) => {
+  const start = LASTING[kind];
+
   /** Starts three replicas, and returns those whose timer runs. */
   async function replicas(cluster, { clears }) {
     const working = new Set();
@@ -150,20 +152,55 @@ describe.each(Object.entries(LASTING))('%s with a body that returns at once', (k
       expect([working.size, working.has(first), fatal]).toEqual([1, false, []]);
     }));
 
-  test('ends if it leaves nothing behind', () =>
+  test('shuts down at once if a derived signal clears its interval', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       const client = await cluster.connect();
-      let steps = 0;
-      const running = start(client, async () => {
-        const timer = setTimeout(() => undefined, 60_000);
-        steps += await 1;
-        clearTimeout(timer);
+      const globals = [setInterval, clearInterval];
+      let derived;
+      const running = start(client, (signal) => {
+        const timer = setInterval(() => undefined, 60_000);
+        derived = AbortSignal.any([signal]);
+        derived.addEventListener('abort', () => clearInterval(timer));
       });
-      await (kind === 'shards' ? cluster.advance(1_000) : running);
-      await client.shutdown();
-      expect(steps).toBe(1);
+      await cluster.advance(5_000);
+      expect(derived.aborted).toBe(false);
+      await Promise.all([client.shutdown(), running]);
+      expect([cluster.nowMs < 6_000, setInterval, clearInterval]).toEqual([true, ...globals]);
     }));
+
+  test.each([
+    ['leaves nothing behind', () => undefined],
+    ['clears its interval', () => clearInterval(setInterval(Date, 60_000))],
+    ['uses a library that flushes later', (_, timers) => timers.push(setTimeout(Date, 60_000))],
+    [
+      'uses a library with an interval',
+      (_, timers) => timers.push(setInterval(Date, 60_000).unref()),
+    ],
+    ['starts a call with its signal', (signal, _, client) => void client.put('k', 'v', { signal })],
+  ])('ends if its one step %s', (_, step) =>
+    withTestCluster(ONE_NODE, async (cluster) => {
+      const [client, timers] = [await cluster.connect(), []];
+      const globals = [setInterval, clearInterval];
+      await start(client, (signal) => void step(signal, timers, client));
+      expect([setInterval, clearInterval]).toEqual(globals);
+      for (const timer of timers) clearTimeout(timer);
+    }),
+  );
 });
+
+test('a shard whose body has returned moves at once, whatever that body has started', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const held = [];
+    for (const id of ['a', 'b']) {
+      void (await cluster.connect()).shards('x', { id, count: 2 }, () => {
+        const timer = setInterval(() => undefined, 60_000);
+        onTestFinished(() => clearInterval(timer));
+        held.push(id);
+      });
+      await cluster.advance(3_000);
+    }
+    expect(held).toEqual(['a', 'a', 'b']);
+  }));
 
 test.each([
   ['schedule', (client, options) => client.schedule('x', { ...job, ...options }, never)],

@@ -21,13 +21,6 @@ export function endProcess(): void {
   process.exit(EXIT_GRANT_LOST);
 }
 
-/** The number of timers that keep this thread alive. */
-export function countTimers(): number {
-  let count = 0;
-  for (const type of process.getActiveResourcesInfo()) if (type === 'Timeout') count += 1;
-  return count;
-}
-
 /** Whether this is PID 1, as in a container without an init process. */
 export function isInitProcess(): boolean {
   return process.pid === 1;

@@ -19,7 +19,7 @@ import {
 } from './campaign.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
-import { isOwnBody, runLastingBody } from './lasting-body.js';
+import { runLastingBody } from './lasting-body.js';
 import { Leadership } from './leadership.js';
 import { Predecessor } from './predecessor-crash.js';
 import type { RunCall } from './start-run.js';
@@ -203,7 +203,7 @@ async function lead(
     const leadership = new Leadership(core, grant);
     const call = (): unknown =>
       runAsHolder(core.origin, grant, [leadership], () => body(leadership));
-    await (isOwnBody(body) ? call() : runLastingBody(core.ports, run, call));
+    await runLastingBody(core.ports, run, call);
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
     await viewOf(core, grant)

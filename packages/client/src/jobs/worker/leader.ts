@@ -8,8 +8,6 @@ import {
   whyPeriodIsTaken,
 } from '@raftd/jobs';
 import { retryDelayMs } from '../../calls/back-off.js';
-import { ownBody } from '../../elections/lasting-body.js';
-import type { Leadership } from '../../elections/leadership.js';
 import { pause, withEitherSignal } from '../../time/waiting.js';
 import { ClusterClock } from '../timing/cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
@@ -284,10 +282,9 @@ export async function schedule(
   const plan = makePlan(host, name, options, job);
   using reporter = new JobReporter(host, plan);
   using deployment = new DeploymentWatch(host.ports);
-  const lead = (leadership: Leadership): Promise<void> => {
+  await host.client.election(name).run(plan.run, (leadership) => {
     reporter.onElected();
     leadership.on('lost', (loss) => reporter.onLost(loss));
     return new JobLeader({ host, plan, deployment, leadership }).lead();
-  };
-  await host.client.election(name).run(plan.run, ownBody(lead));
+  });
 }
