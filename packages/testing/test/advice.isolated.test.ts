@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
 const scenario = (name: string, body) =>

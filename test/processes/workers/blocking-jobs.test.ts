@@ -41,12 +41,14 @@ test('the clients of a process share one thread, which outlasts the first of the
   const others = `
     let threads = 0;
     process.on('worker', () => (threads += 1));
-    const others = await Promise.all([1, 2, 3].map(() => connect(${JSON.stringify(shared.cluster.endpoints)})));
-    const run = (other, at) => new Promise((ran) => other.schedule(name + at, { cron: '@every 1s' }, ran));
+    const endpoints = ${JSON.stringify(shared.cluster.endpoints)};
+    const others = await Promise.all([1, 2, 3].map(() => connect(endpoints)));
+    const run = (other, at) =>
+      new Promise((ran) => other.schedule(name + at, { cron: '@every 1s' }, ran));
     await Promise.all(others.map(run));
     setTimeout(() => others.forEach((other) => other.shutdown()), 300);
-    process.on('exit', () => console.log(threads > 1 ? threads : 'one'));`;
-  const stdout = `${ONCE.stdout}one\n`;
+    process.on('exit', () => console.log(threads));`;
+  const stdout = `${ONCE.stdout}1\n`;
   expect(await runWorker(others + blocking())).toMatchObject({ ...ONCE, stdout });
 });
 

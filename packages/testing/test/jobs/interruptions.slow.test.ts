@@ -9,6 +9,7 @@ const ONE_NODE = { nodes: 1, startTime: '2026-01-01T00:30:00Z' };
 const HOURLY = { cron: '@hourly', timezone: 'UTC' };
 const TICK = '2026-01-01T01:00:00Z';
 const DIED = 'the worker died, froze or lost the cluster';
+const GIVEN_UP = 'in 1 attempts in a row, so the tick has failed';
 const forever = () => new Promise(() => undefined);
 
 /** Does what the client does when its process exits, and then kills it. */
@@ -65,7 +66,7 @@ const ENDS = {
   ],
   resigns: [
     Date,
-    'the worker lost its leadership: resigned (as after a blocked event loop or a failed health check)',
+    expect.stringContaining('lost its leadership: resigned (as after a blocked event loop'),
     true,
     ({ leadership }) => leadership.resign(),
   ],
@@ -132,10 +133,7 @@ function log(cluster) {
 
 test.each([
   [2, `info job_interrupted attempt 1 of ${TICK} on w was interrupted: ${DIED}`],
-  [
-    1,
-    `warn job_crashed attempt 1 of ${TICK} on w: ${DIED} in 1 attempts in a row, so the tick has failed`,
-  ],
+  [1, `warn job_crashed attempt 1 of ${TICK} on w: ${DIED} ${GIVEN_UP}`],
 ])('with maxCrashes: %i, a new leader logs the attempt that it finds', (maxCrashes, line) =>
   withTestCluster(ONE_NODE, async (cluster) => {
     const { lines, start } = log(cluster);

@@ -144,7 +144,7 @@ test('a trigger or an added date holds back no tick of an unchanged or moved sch
     await billing.deploy('0 2 20 * *', '2026-04-10T00:00:00Z');
     await billing.job.retry({ tick: '2026-04-05' });
     await cluster.jump(11 * DAY);
-    expect(billing.dates.toSorted()).toEqual(['03-10', '03-20', '04-05', '04-20']);
+    expect(billing.dates).toEqual(['03-10', '03-20', '04-05', '04-20']);
   }));
 
 test('a day whose two ticks both fall into an outage is open once', () =>

@@ -125,7 +125,7 @@ test('an outage drops the ticks of each schedule by its own rule', () =>
     ]);
   }));
 
-test('a date that the clocks leave out during an outage is open too, but not before it begins', () =>
+test('a date that the clocks leave out in an outage is open too, but not before it begins', () =>
   withTestCluster({ ...ONE_NODE, startTime: '2026-03-25T12:00:00Z' }, async (cluster) => {
     const nuuk = { cron: '30 23 * * *', timezone: 'America/Nuuk' };
     const { job, stop } = await afterOutage(cluster, nuuk, 2 * DAY + 13.75 * HOUR);

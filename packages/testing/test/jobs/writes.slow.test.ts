@@ -157,14 +157,14 @@ test('a shutdown waits for space to store the result of its attempt', () =>
 
 test('a write that is refused for another reason is no lack of space', () =>
   withTestCluster(ONE_NODE, async (cluster) => {
-    let error;
+    const refusals = [];
     const worker = await leader(
       cluster,
-      () => error && Promise.reject(error),
+      () => refusals[0] && Promise.reject(refusals[0]),
       () => cluster.advance(1_000),
     );
     await hours(cluster, 1);
-    error = new RaftdError('PERMISSION_DENIED', 'not yours');
+    refusals.push(new RaftdError('PERMISSION_DENIED', 'not yours'));
     await expect(worker.stop()).rejects.toThrow('not yours');
     expect(worker.logged('job_quota_reached')).toEqual([]);
   }));
@@ -183,10 +183,9 @@ test('a request that is canceled just before its progress is stored does not com
   withTestCluster(ONE_NODE, async (cluster) => {
     const client = await cluster.connect();
     const job = client.job('job');
-    let request;
     const cancel = ({ compare }) => compare.length > 1 && job.cancel(request.id);
     const worker = await leader(cluster, cancel);
-    request = await job.backfill({ from: '2025-12-31T22:00:00Z', force: true });
+    const request = await job.backfill({ from: '2025-12-31T22:00:00Z', force: true });
     await cluster.advance(1_000);
     expect([worker.hours, (await job.show()).requests]).toEqual([[22], []]);
     expect(await historyOf(client)).toEqual(['12-31T22:00 1 succeeded']);

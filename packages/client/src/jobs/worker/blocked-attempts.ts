@@ -79,7 +79,8 @@ export async function noteLateEnd(
 ): Promise<void> {
   const late = await (end.abandoned ?? end);
   const hasReturned = wasBlocked && late.hasReturned === true;
-  const text = `${late.tick.idempotencyKey} returned too late to count as a success: ${BLOCKED_TEXT}`;
+  const { idempotencyKey } = late.tick;
+  const text = `${idempotencyKey} returned too late to count as a success: ${BLOCKED_TEXT}`;
   if (hasReturned) leader.plan.notify('warn', 'job_blocked', text);
   await writeNote(leader, run, hasReturned ? 'returned' : 'other');
 }
