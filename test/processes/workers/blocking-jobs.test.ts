@@ -1,7 +1,7 @@
 // Jobs that block the event loop, on clients with default options.
 
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -50,6 +50,22 @@ test('the clients of a process share one thread, which outlasts the first of the
     process.on('exit', () => console.log(threads));`;
   const stdout = `${ONCE.stdout}1\n`;
   expect(await runWorker(others + blocking())).toMatchObject({ ...ONCE, stdout });
+});
+
+test('a client that the thread cannot serve does not end it for the others', async () => {
+  const ca = join(shared.cluster.directory, 'gone.pem');
+  await using secure = await startCluster({ nodes: 1, secure: true });
+  copyFileSync(secure.certificates.ca, ca);
+  const tls = { ca, optional: true };
+  const other = `
+    const endpoints = ${JSON.stringify(shared.cluster.endpoints)};
+    const other = await connect(endpoints, ${JSON.stringify({ tls })});
+    (await import('node:fs')).rmSync(${JSON.stringify(ca)});
+    const every = { cron: '@every 1s' };
+    await new Promise((ran) => client.schedule(name + 'a', every, ran));
+    await new Promise((ran) => other.schedule(name + 'b', every, ran));
+    await other.shutdown();`;
+  expect(await runWorker(other + blocking())).toMatchObject(ONCE);
 });
 
 test('it also runs once with TLS and a login', async () => {

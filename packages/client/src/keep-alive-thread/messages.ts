@@ -70,4 +70,7 @@ export interface ToThread {
 }
 
 /** A message to the main thread. `read-clock` asks for a reading of its monotonic clock. */
-export type FromThread = { readonly client: number; readonly report: WorkerReport } | 'read-clock';
+export type FromThread =
+  | { readonly client: number; readonly report: WorkerReport }
+  | { readonly client: number; readonly startError: unknown }
+  | 'read-clock';

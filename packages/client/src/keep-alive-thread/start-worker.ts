@@ -46,12 +46,20 @@ class Thread {
     this.#post({ client, order: { type: 'start', task } });
     return {
       post: (order) => this.#post({ client, order }),
-      stop: () => {
-        if (!this.#clients.delete(client)) return;
-        if (this.#clients.size === 0) this.#end(undefined);
-        else this.#post({ client, order: { type: 'stop' } });
-      },
+      stop: () => this.#stop(client),
     };
+  }
+
+  #stop(client: number): void {
+    if (!this.#clients.delete(client)) return;
+    if (this.#clients.size === 0) this.#end(undefined);
+    else this.#post({ client, order: { type: 'stop' } });
+  }
+
+  #refuse(client: number, error: unknown): void {
+    const handlers = this.#clients.get(client);
+    this.#stop(client);
+    handlers?.onEnd(error);
   }
 
   async #start(): Promise<void> {
@@ -63,7 +71,8 @@ class Thread {
     ignoreAtExit(worker);
     worker.on('message', (message: FromThread) => {
       if (message === 'read-clock') this.#post({});
-      else this.#clients.get(message.client)?.onReport(message.report);
+      else if ('report' in message) this.#clients.get(message.client)?.onReport(message.report);
+      else this.#refuse(message.client, message.startError);
     });
     worker.on('error', (error) => this.#end(error));
     worker.on('exit', (code) => this.#end(new Error(`the thread exited with code ${code}`)));

@@ -34,7 +34,14 @@ function start(client: number, task: WorkerTask): void {
 let readings = 0;
 parentPort?.on('message', ({ nowMs, client = 0, order }: ToThread) => {
   mainClock.onReading(nowMs);
-  if (order?.type === 'start') return start(client, order.task);
+  if (order?.type === 'start') {
+    try {
+      return start(client, order.task);
+    } catch (startError) {
+      // As with a certificate file that is gone. The other clients must keep their thread.
+      return send({ client, startError });
+    }
+  }
   if (order?.type === 'stop') {
     workers.get(client)?.close();
     workers.delete(client);
