@@ -171,6 +171,7 @@ describe.each(['election', 'group'])('%s with a body that returns at once', (kin
   test.each([
     ['leaves nothing behind', () => undefined],
     ['clears its interval', () => clearInterval(setInterval(Date, 60_000))],
+    ['disposes of its interval', () => setInterval(Date, 60_000)[Symbol.dispose]()],
     ['uses a library that flushes later', (_, timers) => timers.push(setTimeout(Date, 60_000))],
     [
       'uses a library with an interval',

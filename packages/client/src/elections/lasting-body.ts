@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events';
 import type { ClientPorts } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
 import { OnceWarning } from '../warnings/warn-once.js';
-import { StartedIntervals } from './started-intervals.js';
+import { isRunning, noteIntervals } from './started-intervals.js';
 
 const warning = new OnceWarning('RAFTD_RETURNED_AT_ONCE');
 
@@ -19,29 +19,25 @@ export async function runLastingBody(
   { name, signal }: { readonly name: string; readonly signal: AbortSignal },
   body: () => unknown,
 ): Promise<void> {
-  const intervals = new StartedIntervals();
+  const intervals: NodeJS.Timeout[] = [];
   let hasWaited = false;
-  let hasReturned = false;
   timers.defer(() => {
     hasWaited = true;
-    if (!hasReturned) intervals[Symbol.dispose]();
   });
   const countListeners = (): number => getEventListeners(signal, 'abort').length;
   const listenersBefore = countListeners();
-  using _intervals = intervals;
-  await intervals.call(body);
-  hasReturned = true;
+  await noteIntervals(intervals, body);
   if (hasWaited || signal.aborted) return;
   while (countListeners() > listenersBefore) {
     await pause(timers, CHECK_MS, [signal]);
     if (signal.aborted) return;
   }
-  const effect = intervals.isRunning
+  const effect = intervals.some(isRunning)
     ? ' and left an interval, so it counts as running until that is cleared; clear it in an ' +
       'abort listener of the signal, or await the work'
     : ', so this worker gives up its place, and work that the body started goes on unprotected; ' +
       'await that work until the signal aborts, or use lock().run() for a single step';
   const message = `the body of ${JSON.stringify(name)} returned at once${effect}`;
   warning.emit(log, name, { event: 'returned_at_once', name }, message);
-  while (intervals.isRunning) await pause(timers, CHECK_MS, signal.aborted ? [] : [signal]);
+  while (intervals.some(isRunning)) await pause(timers, CHECK_MS, signal.aborted ? [] : [signal]);
 }

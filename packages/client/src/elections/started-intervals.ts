@@ -1,66 +1,37 @@
-// Finds the intervals that a function starts, until they are cleared. No runtime tells who has
-// started a timer, so this wraps the global functions, and only for as long as it has to.
+// Finds the intervals that a function starts. No runtime tells who has started a timer, so this
+// wraps the global function during the call.
 
 type Interval = ReturnType<typeof setInterval>;
 
-/** The intervals that were found and are not cleared. */
-const live = new Set<Interval>();
-/** Undoes the wrapping of `clearInterval`. Set during a call, and while `live` has any. */
-let unwrap: (() => void) | undefined;
-
-function wrapClearInterval(): void {
-  if (unwrap !== undefined) return;
-  const original = globalThis.clearInterval;
-  const wrapper: typeof clearInterval = (cleared) => {
-    original(cleared);
-    forget([cleared as Interval]);
+/** Calls `action`, and adds the intervals that it starts before it returns to `started`. */
+export function noteIntervals<T>(started: Interval[], action: () => T): T {
+  const original = globalThis.setInterval;
+  let hasReturned = false;
+  const wrapper = (...args: Parameters<typeof setInterval>): Interval => {
+    const interval = original(...args);
+    // A module that is loaded during the call can keep this wrapper.
+    if (!hasReturned) started.push(interval);
+    return interval;
   };
-  Reflect.set(globalThis, 'clearInterval', wrapper);
-  unwrap = () => {
-    if (globalThis.clearInterval === wrapper) globalThis.clearInterval = original;
-  };
+  Reflect.set(globalThis, 'setInterval', wrapper);
+  try {
+    return action();
+  } finally {
+    hasReturned = true;
+    if (globalThis.setInterval === wrapper) globalThis.setInterval = original;
+  }
 }
 
-function forget(intervals: readonly Interval[]): void {
-  for (const interval of intervals) live.delete(interval);
-  if (live.size > 0) return;
-  unwrap?.();
-  unwrap = undefined;
-}
+const countTimers = (): number =>
+  process.getActiveResourcesInfo().filter((type) => type === 'Timeout').length;
 
-/** The intervals that one call has started before it returned. */
-export class StartedIntervals {
-  readonly #started: Interval[] = [];
-
-  call<T>(action: () => T): T {
-    const original = globalThis.setInterval;
-    let hasEnded = false;
-    const wrapper = (...args: Parameters<typeof setInterval>): Interval => {
-      const interval = original(...args);
-      // A module that is loaded during the call can keep this wrapper.
-      if (hasEnded) return interval;
-      this.#started.push(interval);
-      live.add(interval);
-      wrapClearInterval();
-      return interval;
-    };
-    Reflect.set(globalThis, 'setInterval', wrapper);
-    wrapClearInterval();
-    try {
-      return action();
-    } finally {
-      hasEnded = true;
-      forget([]);
-      if (globalThis.setInterval === wrapper) globalThis.setInterval = original;
-    }
-  }
-
-  /** Whether one still runs. Libraries call `unref()` on theirs, so those do not count. */
-  get isRunning(): boolean {
-    return this.#started.some((it) => live.has(it) && it.hasRef?.() !== false);
-  }
-
-  [Symbol.dispose](): void {
-    forget(this.#started);
-  }
+/** Whether the interval keeps the process alive. Libraries call `unref()` on theirs. */
+export function isRunning(interval: Interval): boolean {
+  if (!interval.hasRef?.()) return false;
+  // On Node.js and Deno, a cleared timer still has `hasRef()`, but is not counted. Bun counts none.
+  const count = countTimers();
+  interval.unref();
+  const isCounted = countTimers() < count;
+  interval.ref();
+  return isCounted || 'bun' in process.versions;
 }
