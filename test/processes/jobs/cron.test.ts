@@ -72,7 +72,7 @@ test('raftctl job and doctor show why a run failed, and a retry has the same key
   const { tick, said } = startCron(
     'nightly',
     'exit $((RAFTD_ATTEMPT == 1 ? 3 : 0))',
-    ['--id', 'host-a'],
+    ['--id', 'host-a', '--missed', 'latest'],
     'CRON_TZ=Asia/Tokyo @yearly',
   );
   const [key, , token] = await tick();

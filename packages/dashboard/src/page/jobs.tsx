@@ -63,14 +63,13 @@ function strip({ recent, timezone }: JobRow): VNode | undefined {
 }
 
 const JOBS: Columns<JobRow> = {
-  Job: ({ name, description, state, warning, unrepaired }) => (
+  Job: ({ name, description, state, warning }) => (
     <>
       <a href={link('job', name)}>{name}</a>
       <small class="line">{description ?? 'Schedule not stored yet'}</small>
       {warning && (
         <Badge tone="warn">{state === 'finished' ? 'see warning' : 'ambiguous zone'}</Badge>
       )}
-      {unrepaired > 0 && <Badge tone="warn">{count(unrepaired)} open</Badge>}
     </>
   ),
   State: ({ state }) => badge(state),
