@@ -36,7 +36,7 @@ test.each([
   [() => memory.createFence(new Map()).write(grant, work, { lock: 'a' }), 'no argument 3'],
   [() => memory.createFence(new Map()).raise(grant, work), 'raise() has no argument 2'],
   [() => memory.createFence(new Map()).precheck(grant, work), 'precheck() has no argument 2'],
-  [() => files.createFence('unused').write(grant, '', '', { mode: 0o600 }), 'no argument 4'],
+  [() => files.createFence('unused').write(grant, '', '', { mode: 0o600 }), 'no options'],
   [() => s3Guard().write(grant, [{ type: 'put', key: 'k', value: '', acl: 'x' }]), 'field acl'],
   [() => postgres.Fence.prototype.unprotect('table', 'billing'), 'unprotect() has no argument 2'],
   [() => expressFence({}, { lock: 'billing' }), 'no argument 2'],

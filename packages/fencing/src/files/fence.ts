@@ -54,7 +54,6 @@ export class Fence extends BaseFence {
    * to the guard's directory. A replaced file keeps its mode. A Node.js stream is always closed.
    */
   async write(source: GrantSource, path: string, content: FileContent): Promise<void> {
-    checkArgumentCount('write', arguments, 3);
     const close = adopt(content);
     try {
       // Refuse options: ignoring one such as `{ flag: 'a' }` would lose the old content.
