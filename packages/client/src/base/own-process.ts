@@ -21,6 +21,12 @@ export function endProcess(): void {
   process.exit(EXIT_GRANT_LOST);
 }
 
+/** The number of timers that keep this thread alive. Undefined on Bun, which counts none. */
+export function countTimers(): number | undefined {
+  if ('bun' in process.versions) return undefined;
+  return process.getActiveResourcesInfo().filter((type) => type === 'Timeout').length;
+}
+
 /** Whether this is PID 1, as in a container without an init process. */
 export function isInitProcess(): boolean {
   return process.pid === 1;

@@ -1,6 +1,8 @@
 // Finds the intervals that a function starts. No runtime tells who has started a timer, so this
 // wraps the global function during the call.
 
+import { countTimers } from '../base/own-process.js';
+
 type Interval = ReturnType<typeof setInterval>;
 
 /** Calls `action`, and adds the intervals that it starts before it returns to `started`. */
@@ -22,16 +24,14 @@ export function noteIntervals<T>(started: Interval[], action: () => T): T {
   }
 }
 
-const countTimers = (): number =>
-  process.getActiveResourcesInfo().filter((type) => type === 'Timeout').length;
-
 /** Whether the interval keeps the process alive. Libraries call `unref()` on theirs. */
 export function isRunning(interval: Interval): boolean {
   if (!interval.hasRef?.()) return false;
-  // On Node.js and Deno, a cleared timer still has `hasRef()`, but is not counted. Bun counts none.
+  // On Node.js and Deno, a cleared timer still has `hasRef()`, but is not counted.
   const count = countTimers();
+  if (count === undefined) return true;
   interval.unref();
-  const isCounted = countTimers() < count;
+  const isCounted = countTimers() !== count;
   interval.ref();
-  return isCounted || 'bun' in process.versions;
+  return isCounted;
 }
