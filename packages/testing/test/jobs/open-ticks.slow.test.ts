@@ -93,7 +93,8 @@ test.each([
   ['2026-01-03', ['dropped', 'skipped', 'dropped', 'succeeded']],
 ])('an operator who skips %s during the outage is not warned of it', (tick, outcomes) =>
   withTestCluster(ONE_NODE, async (cluster) => {
-    const { job, logged } = await afterOutage(cluster, NIGHTLY, 4 * DAY, (it) => it.skip({ tick }));
+    const skipTick = (handle) => handle.skip({ tick });
+    const { job, logged } = await afterOutage(cluster, NIGHTLY, 4 * DAY, skipTick);
     expect(await outcomesOf(job)).toEqual(outcomes);
     const warnings = logged('job_skipped').filter((text) => text.includes('dropped'));
     expect(warnings.join()).not.toContain(tick);
