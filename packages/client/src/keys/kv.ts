@@ -143,8 +143,10 @@ export async function deletePart(
 export function toDeletedRange(range: KeyRange): ByteRange {
   checkFields(shapes.DELETED_BOUNDS, range);
   const bounds = toRange(range);
-  // An unset variable for the prefix must not widen the range.
-  if ('prefix' in range) toKey(range.prefix, 'prefix');
+  // An unset or empty variable for the prefix must not widen the range.
+  if ('prefix' in range && toKey(range.prefix, 'prefix').length === 0) {
+    throw invalidArgument('prefix', "is empty; to delete every key, pass { start: '' }");
+  }
   return bounds;
 }
 

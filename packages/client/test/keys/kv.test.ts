@@ -99,6 +99,18 @@ describe('keys and values', () => {
     expect(result).toEqual({ revision: 5, deleted: 3, more: false });
     expect(lastCommand()).toMatchObject({ start: 'a', end: 'b' });
   });
+
+  it.each(['', new Uint8Array()])('an empty prefix deletes nothing: %j', async (prefix) => {
+    const advice = "prefix is empty; to delete every key, pass { start: '' }";
+    await expect(client.deleteRange({ prefix })).rejects.toThrow(advice);
+    await expect(client.txn({ then: [{ type: 'delete-range', prefix }] })).rejects.toThrow(advice);
+    cluster.node(1).script = () => ({
+      type: 'command',
+      result: { type: 'delete-range', revision: 5 as Revision, deleted: 3, more: false },
+    });
+    await done(client.deleteRange({ start: '' }));
+    expect(lastCommand()).toMatchObject({ start: '', end: undefined });
+  });
 });
 
 describe('a range', () => {
