@@ -4,6 +4,7 @@ export {
   describeSchedule,
   fieldsOf,
   intervalOf,
+  refuseUnclear,
   ZONE_PREFIX,
 } from './timing/cron-expression.js';
 export {

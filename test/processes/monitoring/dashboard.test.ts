@@ -153,7 +153,7 @@ async function tour(context, width: number, colorScheme: 'light' | 'dark') {
   await client.put('schedule/nightly', JSON.stringify({ tick: new Date(Date.now() - 2.6e8) }));
   const nightly = {
     cron: '0 3 * * *',
-    timezone: 'BST',
+    timezone: 'Asia/Dhaka',
     onNotice: () => undefined,
     missed: 'all',
     candidate: 'host-a',
@@ -167,8 +167,10 @@ async function tour(context, width: number, colorScheme: 'light' | 'dark') {
   await see('Jobs that need attention', `on host-a failed: declined ${HTML}`);
   await see('Jobs that need attention', '403 Forbidden');
   await review(page, 'failing-jobs');
+  const schedules = [{ cron: '0 3 * * *', timezone: 'BST' }];
+  await client.put('schedule/british', JSON.stringify({ tick: new Date(), schedules }));
   await follow('Jobs');
-  await see('Scheduled jobs', 'At 03:00, every day (BST)');
+  await see('Scheduled jobs', 'At 03:00, every day (Asia/Dhaka)');
   await see('Scheduled jobs', 'ambiguous zone');
   await page.getByRole('img', { name: /^succeeded, succeeded, failed/ }).waitFor();
   await review(page, 'jobs');
@@ -176,10 +178,12 @@ async function tour(context, width: number, colorScheme: 'light' | 'dark') {
   const lastRun = page.getByRole('region', { name: 'Runs' }).getByRole('listitem').first();
   expect(await lastRun.innerText()).toMatch(/^failed\s.* on host-a\s.*declined <img src=x/s);
   expect(await page.locator('main img').count()).toBe(0);
-  await see('nightly', 'BST, which is read as Asia/Dhaka');
   await see('nightly', '03:00:00 GMT+6');
   await see('Ticks', /Open, to retry or skip: \S+T03:00:00\+06:00/);
   await review(page, 'job');
+  await follow('Jobs');
+  await follow('british');
+  await see('british', 'BST, which is read as Asia/Dhaka');
   expect(errors).toEqual([]);
 }
 

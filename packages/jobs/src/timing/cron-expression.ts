@@ -126,6 +126,23 @@ function inWords(cron: string): string {
   return `${words(fields.with(5, '*').join(' '))}, ${link} ${weekdays || 'every day'}`;
 }
 
+/**
+ * Throws for input that has no agreed meaning, and could run a job at another time than its author
+ * expects. A stored schedule may still have such input.
+ */
+export function refuseUnclear({ cron, timezone }: Expression): void {
+  const [, , , , , weekday = '*'] = fieldsOf(cron);
+  if (cron.includes('?') && weekday.match(WEEKDAY_NUMBER) !== null) {
+    const reason = 'has a ? as in Quartz, where 1 is Sunday, but here 1 is Monday';
+    throw invalidArgument('cron', `${reason}; write the weekdays as names, such as MON`);
+  }
+  if (ABBREVIATION.test(timezone) && !IANA_ABBREVIATIONS.test(timezone)) {
+    const { timeZone } = zoneFormat(timezone).resolvedOptions();
+    const reason = `must be an IANA name like Europe/Berlin, not ${timezone}`;
+    throw invalidArgument('timezone', `${reason}; if you mean ${timeZone}, write that`);
+  }
+}
+
 /** Warnings about input that another scheduler, or a reader, would understand differently. */
 export function ambiguities({ cron, timezone }: Expression): readonly string[] {
   const fields = fieldsOf(cron);
@@ -138,10 +155,6 @@ export function ambiguities({ cron, timezone }: Expression): readonly string[] {
         `(${weekday})${linux}; write +${weekday} to require both`,
     );
   }
-  if (fields.length > 0 && cron.includes('?') && weekday.match(WEEKDAY_NUMBER) !== null)
-    warnings.push(
-      'counts weekdays from 0 for Sunday, not from 1 as Quartz does; write their names',
-    );
   return warnings.map((warning) => `the schedule '${cron}' ${warning}`);
 }
 

@@ -54,7 +54,6 @@ test.each([
 test.each([
   ['0 0 1-7 * */7', 'UTC', /either the day .* unlike in a Linux crontab; write \+\*\/7/],
   ['0 0 13 * FRI', 'UTC', /either the day/],
-  ['0 0 12 ? * 2', 'UTC', /not from 1 as Quartz/],
   ['*/45 * * * *', 'UTC', /write @every 45m/],
   ['0 0 */2 * *', 'UTC', /restarts each month/],
   ['@daily', 'Etc/GMT+5', /which is UTC-5/],

@@ -294,10 +294,13 @@ test("a tick has its cause, and its date in the job's zone", () =>
 test.each([
   ['BST', expect.stringContaining('read as Asia/Dhaka')],
   ['Europe/London', undefined],
-])('the status of a job in the zone %s', (timezone, warning) =>
+])('the status of a job that is stored with the zone %s', (timezone, warning) =>
   withTestCluster(ONE_NODE, async (cluster) => {
-    const { client } = await worker(cluster, () => undefined, { ...DAILY, timezone });
+    const { client, stop } = await worker(cluster, () => undefined, { ...DAILY, timezone: 'GMT' });
     await cluster.advance(500);
+    await stop();
+    const { valueText } = await client.get('schedule/job');
+    await client.put('schedule/job', valueText.replaceAll('"GMT"', `"${timezone}"`));
     expect((await client.job('job').show()).warning).toEqual(warning);
   }),
 );

@@ -1,4 +1,4 @@
-import { Calendar, type TimeInput, toSpan, toWhen } from '@raftd/jobs';
+import { Calendar, refuseUnclear, type TimeInput, toSpan, toWhen } from '@raftd/jobs';
 import { checkArgumentCount } from '../../arguments/count.js';
 import { checkOptions } from '../../arguments/options.js';
 import { NEXT_TICKS } from '../../arguments/shapes.js';
@@ -27,6 +27,7 @@ export function nextTicks(cron: string, options: NextTicksOptions = {}): Date[] 
   const { timezone, count = 5 } = options;
   checkInteger('count', count, 1, COUNT_MAX);
   const calendar = new Calendar(cron, timezone);
+  refuseUnclear(calendar);
   const from = toWhen('from', options.from ?? Date.now());
   const { fromMs = 0 } = toSpan([calendar], from, undefined);
   const afterMs = typeof from === 'number' ? from : fromMs - 1;

@@ -1,4 +1,4 @@
-import { ambiguities, Calendar, type RunCause } from '@raftd/jobs';
+import { ambiguities, Calendar, refuseUnclear, type RunCause } from '@raftd/jobs';
 import { checkFunction, checkName } from '../../arguments/values.js';
 import type { Leadership } from '../../elections/leadership.js';
 import type { RunOptions } from '../../elections/run-loop.js';
@@ -103,6 +103,7 @@ export interface Tick {
 /**
  * The scheduled function. The attempt has succeeded when it returns, unless it has used its signal
  * or leadership and was told to stop. It may then have ended early, so the tick is repeated.
+ * The attempt also waits for guarded writes that the function has not awaited, and fails with them.
  */
 export type Job = (tick: Tick) => unknown;
 
@@ -152,6 +153,7 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
     ...run
   } = options;
   const calendar = new Calendar(cron, timezone);
+  refuseUnclear(calendar);
   checkFunction('job', job);
   checkName('election', name);
   const { log } = host.ports;
