@@ -141,8 +141,11 @@ test('--keep-stderr stores how stderr ends and passes all of it on, and the defa
   await kept.said(/first\n1,2,/);
 });
 
-test('job show and doctor warn of a zone that is no IANA name', async () => {
-  await startCron('british', 'true', ['--timezone', 'BST']).tick();
+test('a zone that is no IANA name is refused, and a stored one gets a warning', async () => {
+  const refused = await shared.raftctl(['cron', 'a', '@daily', '--timezone', 'BST', '--', 'true']);
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('not BST') });
+  const schedules = [{ cron: '0 3 * * *', timezone: 'BST' }];
+  await shared.client.put('schedule/british', JSON.stringify({ tick: new Date(), schedules }));
   for (const args of [['job', 'show', 'british'], ['doctor']])
     expect((await shared.raftctl(args)).stdout).toMatch(
       /warning.*BST, which is read as Asia\/Dhaka/,
@@ -220,6 +223,19 @@ test('a backfill lists unknown ticks first, and asks on a terminal', async (cont
   const { stderr } = await shared.raftctl(args.with(-1, '2020-01-01T00:00:02Z'));
   expect(stderr).toMatch(/before:\s+\S+02Z\n.*ticks left out: 2 owed/s);
   expect(await requests()).toBe(2);
+});
+
+test('a retry of unconfirmed ticks asks on a terminal', async (context) => {
+  const schedules = [{ cron: '0 0 3 1-3 1 * 2020,2090', timezone: 'UTC' }];
+  const record = { tick: '2020-01-01T03:00:00Z', schedules };
+  await shared.client.put('schedule/unsure', JSON.stringify(record));
+  await job('advance', 'now', 'unsure');
+  const retry = terminal(context, ['job', 'retry', 'unsure', '--all-failed']);
+  const asked = expect.stringMatching(/2 of the 2 ticks may have run before\s+Continue/);
+  expect(retry('n\n')).toMatchObject({ status: 2, stdout: asked });
+  expect((await job('show', 'unsure')).requests).toEqual([]);
+  expect(retry('y\n')).toMatchObject({ status: 0, stdout: asked });
+  expect((await job('show', 'unsure')).requests).toHaveLength(1);
 });
 
 test('--run-timeout ends a command, even one that then exits with 0', async () => {
