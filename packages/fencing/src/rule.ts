@@ -48,6 +48,14 @@ export function lostToken(grant: Grant): FenceError {
   return new FenceError('FENCED', message, grant);
 }
 
+/** Builds the error for a holder that writes before it has stored its token. */
+export function unraisedToken(grant: Grant): FenceError {
+  const message =
+    `the holder of ${grant.lock} must await raise() of this guard before it reads or writes. ` +
+    'Until then, the previous holder can still write, so its work could be repeated or lost';
+  return new FenceError('INVALID_OPERATION', message, grant);
+}
+
 function describe({ token, holder }: Maximum): string {
   return `${token} (holder ${holder})`;
 }

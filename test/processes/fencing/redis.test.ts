@@ -60,6 +60,7 @@ describe.each([
 ])('with %s', (_driver, open) => {
   const adapter = {
     entry: 'redis',
+    needsRaise: true,
     guard(options, create = createFence) {
       const fence = create(open(), options);
       return {

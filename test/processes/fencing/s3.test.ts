@@ -55,6 +55,7 @@ beforeEach(async () => {
 
 const adapter = {
   takesOneLock: true,
+  needsRaise: true,
   entry: 's3',
   guard(options, create = createFence) {
     const fence = create(connect(), { bucket, ...options });

@@ -43,6 +43,7 @@ beforeEach(() => {
 
 testStoreContract({
   takesOneLock: true,
+  needsRaise: true,
   concurrentWrites: 100,
   entry: 'files',
   guard(options, create = createFence) {

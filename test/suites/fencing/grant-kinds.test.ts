@@ -24,7 +24,17 @@ describe('LevelDB', () =>
   testGrantKinds({
     guard: (options) => createFence(db, options),
     log: async () => [await db.get('charge')],
+    needsRaise: true,
   }));
+
+test('a holder that has raised writes on after the store has lost its token', async () => {
+  const { current } = await replaced('election');
+  const fence = createFence(db);
+  await fence.raise(current);
+  await db.clear();
+  await fence.write(current, put('again'));
+  expect((await fence.maximum(current.election)).token).toBe(current.token);
+});
 
 async function request(headers) {
   const fence = createFence(db);

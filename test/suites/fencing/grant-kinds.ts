@@ -69,13 +69,31 @@ export function testGrantKinds(adapter) {
       const warnings = recordWarnings();
       const guard = adapter.guard();
       await guard.write(tokensOf(old), put('early'));
+      if (adapter.needsRaise) await guard.raise(current);
       await guard.write(current, put('current'));
       await expect(guard.write(old, put('stale'))).rejects.toMatchObject(BY_THE_STORE);
       await expect(guard.raise(old)).rejects.toMatchObject(BY_THE_STORE);
       await adapter.guard().raise(current);
       expect((await adapter.log()).at(-1)).toBe('current');
-      expect(guard.counts()).toMatchObject({ admitted: 2, raised: 2, refused: { FENCED: 2 } });
+      const admitted = adapter.needsRaise ? 3 : 2;
+      expect(guard.counts()).toMatchObject({ admitted, raised: 2, refused: { FENCED: 2 } });
       expect(warnings()).toBe('');
+    },
+  );
+
+  test.each(adapter.needsRaise ? fenced : [])(
+    '%s: a holder can write only after its raise, by any guard of the store',
+    async (kind) => {
+      const { old, current } = await replaced(kind);
+      const guard = adapter.guard();
+      const forgetful = () => guard.write(current, put('unraised'));
+      await expect(forgetful()).rejects.toThrow(/^INVALID_OPERATION.*must await raise\(\)/);
+      if (!kind.includes('count')) await guard.write(tokensOf(old), put('late'));
+      await expect(forgetful()).rejects.toThrow(/^INVALID_OPERATION.*must await raise\(\)/);
+      expect(await adapter.log()).not.toContain('unraised');
+      await adapter.guard().raise(current);
+      await guard.write(current, put('current'));
+      expect((await adapter.log()).at(-1)).toBe('current');
     },
   );
 

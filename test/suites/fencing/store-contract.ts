@@ -31,6 +31,8 @@ export interface Adapter {
   readonly concurrentWrites?: number;
   readonly rejectsNul?: boolean;
   readonly takesOneLock?: boolean;
+  /** The store cannot be read inside `write`, so a holder must call `raise` first. */
+  readonly needsRaise?: boolean;
 }
 
 export interface Conflict {

@@ -42,7 +42,7 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
    * Runs a write with this grant's token. `sources` returns the write's other arguments, which may
    * name further tokens to check.
    */
-  async function guarded<T>(
+  async function run<T>(
     options: PutOptions,
     write: (all: PutOptions) => Promise<T>,
     sources: () => readonly object[] = () => [],
@@ -79,6 +79,7 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
       throw error;
     }
   }
+  const guarded: typeof run = (...args) => view.onWrite?.(run(...args)) ?? run(...args);
   return {
     put(key, value, options = {}) {
       return rejectExtra(arguments, 3) ?? guarded(options, (all) => put(core, key, value, all));

@@ -6,49 +6,21 @@ import { isInvoluntary } from '../base/endings.js';
 import { isStuck } from '../base/error-classes.js';
 import { LeadershipLostError, RaftdError } from '../base/errors.js';
 import { weakly } from '../base/scopes.js';
+import { type PromiseUse, WatchedPromise } from '../base/watched-promise.js';
 import type { LeaseContext } from '../core/contexts.js';
 import { reportError } from '../warnings/unhandled-errors.js';
 
 /** The arguments of a `run` method, whose options may be left out. */
 export type RunArguments<Options, Body> = [body: Body] | [options: Options | undefined, body: Body];
 
-export interface RunCall {
-  /** Whether the caller has awaited the promise, or called `then`, `catch` or `finally` on it. */
-  isHandled: boolean;
+export interface RunCall extends PromiseUse {
   /** If set, a failure that nobody handles is an unhandled rejection instead of a warning. */
-  isFatal: boolean;
+  isFatal?: boolean;
 }
 
 interface Signals {
   readonly signal?: AbortSignal | undefined;
   readonly waitSignal?: AbortSignal | undefined;
-}
-
-/** A promise that notices its handlers. `await` calls the `then` of a subclass too. */
-class RunPromise<T> extends Promise<T> {
-  // Use a getter. Some bundlers turn a field into an assignment, which throws for this property.
-  static override get [Symbol.species](): PromiseConstructor {
-    return Promise;
-  }
-
-  readonly #call: RunCall = { isHandled: false, isFatal: false };
-
-  get call(): RunCall {
-    return this.#call;
-  }
-
-  override then<Value = T, Recovered = never>(
-    onValue?: ((value: T) => Value | PromiseLike<Value>) | null,
-    onError?: ((error: unknown) => Recovered | PromiseLike<Recovered>) | null,
-  ): Promise<Value | Recovered> {
-    this.#call.isHandled = true;
-    return super.then(onValue, onError);
-  }
-
-  /** Keeps Node.js from reporting a rejection. */
-  ignoreRejection(): void {
-    void super.then(undefined, () => undefined);
-  }
 }
 
 /** Starts a `run` method. `close()` waits until its body has ended and its grant is released. */
@@ -63,8 +35,8 @@ export function startRun<Options extends Signals, Body, T>(
   const [options = {} as Options, body] = args.length === 1 ? [undefined, ...args] : args;
   let resolve!: (value: T) => void;
   let reject!: (error: unknown) => void;
-  const result = new RunPromise<T>((...settlers) => void ([resolve, reject] = settlers));
-  const { call } = result;
+  const result = new WatchedPromise<T>((...settlers) => void ([resolve, reject] = settlers));
+  const call: RunCall = result.use;
   const onError = (error: unknown): void => {
     reject(error);
     if (call.isHandled) return;

@@ -11,6 +11,7 @@ import { checkArgumentCount, checkOptionNames } from '../arguments.js';
 import { BaseFence, type FenceOptions, type ParsedSource } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
+import { startWrite } from '../grant-view.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { adopt, type FileContent, startReading } from './content.js';
@@ -36,7 +37,10 @@ export class Fence extends BaseFence {
     this.#directory = resolve(path);
   }
 
-  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  /**
+   * Stores the token, so that older tokens are refused. A new holder calls this before it reads.
+   * Until then, `write` refuses that holder.
+   */
   async raise(source: GrantSource): Promise<void> {
     checkArgumentCount('raise', arguments, 1);
     const parsed = this.parse(source);
@@ -53,23 +57,26 @@ export class Fence extends BaseFence {
    * Checks the token, and creates or replaces one file, atomically and durably. `path` is relative
    * to the guard's directory. A replaced file keeps its mode. A Node.js stream is always closed.
    */
-  async write(source: GrantSource, path: string, content: FileContent): Promise<void> {
-    const close = adopt(content);
-    try {
-      // Refuse options: ignoring one such as `{ flag: 'a' }` would lose the old content.
-      if (arguments[3] !== undefined || typeof source === 'string') {
-        const message = 'use write(leadership, path, content): it has no options and cannot append';
-        throw new FenceError('INVALID_OPERATION', message);
+  write(source: GrantSource, path: string, content: FileContent): Promise<void> {
+    return startWrite(source, async () => {
+      const close = adopt(content);
+      try {
+        // Refuse options: ignoring one such as `{ flag: 'a' }` would lose the old content.
+        if (arguments[3] !== undefined || typeof source === 'string') {
+          const message =
+            'use write(leadership, path, content): it has no options and cannot append';
+          throw new FenceError('INVALID_OPERATION', message);
+        }
+        const parsed = this.parse(source);
+        const { grants } = parsed;
+        // Refuse a lost grant before a generator starts its work.
+        if (this.firstLost(grants) !== undefined) this.admitAll(grants, await this.maxima(grants));
+        const reading = startReading(content);
+        await this.#write(parsed, path, reading.content).finally(reading.stop);
+      } finally {
+        close();
       }
-      const parsed = this.parse(source);
-      const { grants } = parsed;
-      // Refuse a lost grant before a generator starts its work.
-      if (this.firstLost(grants) !== undefined) this.admitAll(grants, await this.maxima(grants));
-      const reading = startReading(content);
-      await this.#write(parsed, path, reading.content).finally(reading.stop);
-    } finally {
-      close();
-    }
+    });
   }
 
   /**
@@ -92,6 +99,8 @@ export class Fence extends BaseFence {
       targetOf(this.#directory, path),
       grant && folder.read(grant.token),
     ]);
+    if (own === undefined && this.firstUnraised(grants) !== undefined)
+      this.refuseUnraised(this.admitAll(grants, await this.maxima(grants)));
     await this.#prepare(folder, grant, own);
     const publish = async (staged: Staged): Promise<boolean> => {
       const raised = grant !== undefined && (await this.#raise(folder, grant, own));

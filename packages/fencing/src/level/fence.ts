@@ -2,6 +2,7 @@ import { checkArgumentCount, checkOptionNames } from '../arguments.js';
 import { BaseFence, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
+import { startWrite } from '../grant-view.js';
 import { enqueue } from '../queue.js';
 import type { Maximum } from '../rule.js';
 import type { FenceOperation, LevelLike } from './database.js';
@@ -26,7 +27,10 @@ export class Fence extends BaseFence {
     this.#root = db.db ?? db;
   }
 
-  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  /**
+   * Stores the token, so that older tokens are refused. A new holder calls this before it reads.
+   * Until then, `write` refuses that holder.
+   */
   async raise(source: GrantSource): Promise<void> {
     checkArgumentCount('raise', arguments, 1);
     await this.write(source, []);
@@ -37,8 +41,14 @@ export class Fence extends BaseFence {
    * this throws a `FenceError`, nothing was written. If it throws a database error, the outcome is
    * unknown. After an I/O error, writes throw REOPEN_REQUIRED until the database is reopened.
    */
-  async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
-    checkArgumentCount('write', arguments, 2);
+  write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
+    return startWrite(source, async () => {
+      checkArgumentCount('write', arguments, 2);
+      await this.#write(source, operations);
+    });
+  }
+
+  async #write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
     const parsed = this.parse(source);
     const { lock, grants, changes } = parsed;
     // Copy the operations, because the caller may change them while the write is queued.
@@ -50,6 +60,7 @@ export class Fence extends BaseFence {
     await enqueue(this.#root, async () => {
       assertWritable(this.#root, lock);
       const raised = this.admitAll(grants, await this.maxima(grants));
+      if (batch.length > 0) this.refuseUnraised(raised);
       batch.unshift(...raised.map(putMaximum));
       if (batch.length > 0) await writeBatch(this.#db, this.#root, batch);
       this.countAccepted(parsed, raised.length > 0);

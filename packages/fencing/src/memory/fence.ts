@@ -2,6 +2,7 @@ import { checkArgumentCount, checkOptionNames } from '../arguments.js';
 import { BaseFence, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
+import { startWrite } from '../grant-view.js';
 import type { Grant } from '../grant.js';
 import { admit, type Maximum } from '../rule.js';
 import { handleExpired, refuseNested, runWork, WriteQueues } from '../write-queues.js';
@@ -48,11 +49,20 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
    * Checks the fencing token and runs `work`, whose changes are applied together when it returns. A
    * newer token does not wait: it makes the unfinished writes of older tokens fail with FENCED.
    */
-  async write<T>(
+  write<T>(
     source: GrantSource,
     work: (transaction: Transaction<Key, Value>) => T | Promise<T>,
   ): Promise<T> {
-    checkArgumentCount('write', arguments, 2);
+    return startWrite(source, async () => {
+      checkArgumentCount('write', arguments, 2);
+      return await this.#write(source, work);
+    });
+  }
+
+  async #write<T>(
+    source: GrantSource,
+    work: (transaction: Transaction<Key, Value>) => T | Promise<T>,
+  ): Promise<T> {
     const parsed = this.parse(source);
     const { grant, grants } = parsed;
     if (typeof work !== 'function') {

@@ -4,6 +4,7 @@ import { checkArgumentCount, checkOptionNames } from '../arguments.js';
 import { BaseFence, checkDriver, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
+import { startWrite } from '../grant-view.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { BUSY_FACTOR, parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
@@ -67,8 +68,14 @@ export class Fence extends BaseFence {
    * Checks the fencing token and runs `work` once, in one transaction. `work` must use the given
    * database. The transactions of one lock run one at a time.
    */
-  async write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
-    checkArgumentCount('write', arguments, 2);
+  write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
+    return startWrite(source, async () => {
+      checkArgumentCount('write', arguments, 2);
+      return await this.#write(source, work);
+    });
+  }
+
+  async #write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
     const parsed = this.parse(source);
     const { grants, changes } = parsed;
     // The locks of a set all use the same documents, so their writes share the first lock's queue.

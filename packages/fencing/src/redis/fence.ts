@@ -3,7 +3,8 @@ import { checkArgumentCount, checkOptionNames } from '../arguments.js';
 import { BaseFence, checkDriver, type FenceOptions, type ParsedSource } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
-import { type Maximum, parseMaximum } from '../rule.js';
+import { startWrite } from '../grant-view.js';
+import { type Maximum, parseMaximum, unraisedToken } from '../rule.js';
 import { warnOnce } from '../warnings.js';
 import {
   appendCommand,
@@ -55,8 +56,8 @@ export class Fence extends BaseFence {
   }
 
   /**
-   * Stores the fencing token, so that older tokens are refused. A new leader calls this before it
-   * reads the data, so that the previous leader cannot write after that read.
+   * Stores the fencing token, so that older tokens are refused. A new holder calls this before it
+   * reads. Until then, `write` refuses that holder.
    */
   async raise(source: GrantSource): Promise<void> {
     checkArgumentCount('raise', arguments, 1);
@@ -67,14 +68,22 @@ export class Fence extends BaseFence {
    * Checks the fencing token and runs the commands in one script. Returns one reply per command,
    * without the driver's conversions. A value that is not valid UTF-8 is returned as a Buffer.
    */
-  async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
-    checkArgumentCount('write', arguments, 2);
-    return (await this.writeBuffer(source, commands)).map(toText);
+  write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
+    return startWrite(source, async () => {
+      checkArgumentCount('write', arguments, 2);
+      return (await this.#write(source, commands)).map(toText);
+    });
   }
 
   /** Like `write`, but returns every stored value as a Buffer. */
-  async writeBuffer(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
-    checkArgumentCount('writeBuffer', arguments, 2);
+  writeBuffer(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
+    return startWrite(source, async () => {
+      checkArgumentCount('writeBuffer', arguments, 2);
+      return await this.#write(source, commands);
+    });
+  }
+
+  async #write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
     if (!Array.isArray(commands)) {
       throw new FenceError('INVALID_OPERATION', "commands must be an array, like [['SET', k, v]]");
     }
@@ -86,9 +95,11 @@ export class Fence extends BaseFence {
     const keyOf = (name: string): Bytes => withPrefix(keyPrefix, RECORD_PREFIX + name);
     const [series, bit] = nextWriteId();
     const records = grants.map(({ token, holder }) => `${token} ${holder}`);
+    const unraised = commands.length > 0 ? this.firstUnraised(grants) : undefined;
+    const mayRaise = unraised === undefined ? '1' : '0';
     const input = {
       keys: [...grants.map(({ lock }) => keyOf(lock)), keyOf(series)],
-      args: [keyOf(series), bit, '', String(grants.length), ...records],
+      args: [keyOf(series), bit, '', mayRaise, String(grants.length), ...records],
     };
     for (const command of commands) appendCommand(input, command, keyPrefix);
     if (changes.length > 0) await this.countChanges.apply(changes);
@@ -107,6 +118,7 @@ export class Fence extends BaseFence {
       return replies;
     }
     if (status === 'repeated') throw outcomeUnknown(grant, 'a proxy repeated it, and it ran once');
+    if (status === 'unraised' && unraised !== undefined) throw unraisedToken(unraised);
     if (status === 'evicting') {
       const message = 'Redis may evict the token: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);

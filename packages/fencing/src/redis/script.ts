@@ -18,17 +18,17 @@ export function nextWriteId(): [name: string, bit: string] {
 /**
  * A Lua script that checks the fencing tokens and then runs the Redis commands. Bit ARGV[2] of the
  * key ARGV[1] is set once this write has run, because a proxy may repeat it. ARGV[3] is empty, or
- * replaces the result of INFO if the script may not run that. ARGV[4] is the number of tokens,
- * which follow as "TOKEN HOLDER". The first KEYS store their locks' highest tokens. The remaining
- * ARGV items are the commands, each preceded by its number of items. The reply is an array that
- * starts with a status. For speed, a single command's scalar reply is returned without the array if
- * no stored token changed. Each write sends the script, so its comments and indentation are
- * removed.
+ * replaces the result of INFO if the script may not run that. ARGV[4] is 0 if the write must not
+ * store a new token. ARGV[5] is the number of tokens, which follow as "TOKEN HOLDER". The first
+ * KEYS store their locks' highest tokens. The remaining ARGV items are the commands, each preceded
+ * by its number of items. The reply is an array that starts with a status. For speed, a single
+ * command's scalar reply is returned without the array if no stored token changed. Each write sends
+ * the script, so its comments and indentation are removed.
  */
 export const SCRIPT: string = `
-local locks, status = tonumber(ARGV[4]), 'held'
+local locks, status = tonumber(ARGV[5]), 'held'
 for lock = 1, locks do
-  local grant, stored = ARGV[4 + lock], redis.call('GET', KEYS[lock])
+  local grant, stored = ARGV[5 + lock], redis.call('GET', KEYS[lock])
   if stored ~= grant then
     if stored then
       local maximum = tonumber(string.match(stored, '^(%d+) .') or '')
@@ -53,9 +53,10 @@ for lock = 1, locks do
 end
 -- Scripts do not roll back, so the tokens are stored after all checks and before the commands.
 if status ~= 'held' then
-  for lock = 1, locks do redis.call('SET', KEYS[lock], ARGV[4 + lock]) end
+  if ARGV[4] == '0' then return {'unraised'} end
+  for lock = 1, locks do redis.call('SET', KEYS[lock], ARGV[5 + lock]) end
 end
-local at, done, replies, published = 5 + locks, 0, nil, false
+local at, done, replies, published = 6 + locks, 0, nil, false
 -- An ACL may forbid these commands or this key. The write then runs without this check.
 if ARGV[at] then
   local before = redis.pcall('SETBIT', ARGV[1], ARGV[2], 1)

@@ -3,6 +3,7 @@ import { checkArgumentCount, checkOptionNames } from '../arguments.js';
 import { BaseFence, checkDriver, type FenceOptions } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
+import { startWrite } from '../grant-view.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { WriteQueues } from '../write-queues.js';
@@ -54,7 +55,10 @@ export class Fence extends BaseFence {
     this.#bucket = new Bucket(client, bucket, prefix);
   }
 
-  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  /**
+   * Stores the token, so that older tokens are refused. A new holder calls this before it reads.
+   * Until then, `write` refuses that holder.
+   */
   async raise(source: GrantSource): Promise<void> {
     checkArgumentCount('raise', arguments, 1);
     await this.write(source, []);
@@ -64,8 +68,14 @@ export class Fence extends BaseFence {
    * Uploads the values as new objects. Then checks the fencing token, stores it and publishes all
    * operations with one conditional put of the lock's manifest.
    */
-  async write(source: GrantSource, operations: readonly S3Operation[]): Promise<void> {
-    checkArgumentCount('write', arguments, 2);
+  write(source: GrantSource, operations: readonly S3Operation[]): Promise<void> {
+    return startWrite(source, async () => {
+      checkArgumentCount('write', arguments, 2);
+      await this.#queueWrite(source, operations);
+    });
+  }
+
+  async #queueWrite(source: GrantSource, operations: readonly S3Operation[]): Promise<void> {
     const parsed = this.parse(source);
     const { grant, lock } = parsed;
     if (lock === undefined) {
@@ -122,8 +132,9 @@ export class Fence extends BaseFence {
     const bucket = this.#bucket;
     await bucket.verify();
     const uploads = [...changes.values()].filter((upload) => upload !== undefined);
-    if (uploads.length > 0 && grant !== undefined)
-      this.admitAll([grant], [await this.maximum(lock)]);
+    const grants = grant === undefined || changes.size === 0 ? [] : [grant];
+    if (uploads.length > 0 || this.firstUnraised(grants) !== undefined)
+      this.refuseUnraised(this.admitAll(grants, await this.maxima(grants)));
     const progress = { mayBeNamed: false };
     try {
       const puts = uploads.map(({ name, value }) => bucket.put(pathOf(lock, name), value));

@@ -8,6 +8,7 @@ import { raiseFirst } from '../../elections/raise-first.js';
 import { type TracedOperation, tracedOutcome } from '../../telemetry/tracing.js';
 import { whenAborted } from '../../time/waiting.js';
 import { reportError } from '../../warnings/unhandled-errors.js';
+import { JobWrites } from './job-writes.js';
 import type { LeaderContext } from './leader-context.js';
 import type { Tick } from './options.js';
 
@@ -134,7 +135,7 @@ export class Attempts {
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
   async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
-    const { plan, leadership } = this.#context;
+    const { host, plan, leadership } = this.#context;
     const { signal } = tick;
     const checks = stopChecksOf(leadership);
     let sawAbort = false;
@@ -150,7 +151,9 @@ export class Attempts {
         signal.throwIfAborted();
       }
       checks.count = 0;
+      using writes = new JobWrites(leadership);
       await plan.job(tick);
+      await writes.finish(host.ports.timers, signal);
       const hasReturned = !sawAbort;
       // Nothing shows who has used a signal, so any job that has taken it may have ended early.
       if (checks.count === 0 || !signal.aborted) return { type: 'succeeded', tick, hasReturned };

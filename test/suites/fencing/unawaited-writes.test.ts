@@ -1,0 +1,99 @@
+// A job that does not await its guarded writes. Vitest fails on an unhandled rejection.
+
+import { createFence as files } from '@raftd/fencing/files';
+import { createFence as level } from '@raftd/fencing/level';
+import { createFence as memory } from '@raftd/fencing/memory';
+import { createFence as mongodb } from '@raftd/fencing/mongodb';
+import { createFence as mysql } from '@raftd/fencing/mysql';
+import { createFence as postgres } from '@raftd/fencing/postgres';
+import { createFence as redis } from '@raftd/fencing/redis';
+import { createFence as s3 } from '@raftd/fencing/s3';
+import { withTestCluster } from '@raftd/testing';
+import { expect, test } from 'vitest';
+
+const ignore = () => undefined;
+
+/** Runs one tick, and resolves with its first attempt. `write` takes 100 ms, and fails for bob. */
+function firstRunOf(job, options = {}) {
+  return withTestCluster({ nodes: 1 }, async (cluster) => {
+    const client = await cluster.connect();
+    const data = new Map();
+    const sleep = (ms) => cluster.advance(ms);
+    const body = (tick) => {
+      const write = (name) =>
+        memory(data).write(tick, async (tx) => {
+          await sleep(100);
+          if (name === 'bob') throw new Error('declined');
+          tx.set(name, 1);
+        });
+      return job({ tick, write, sleep });
+    };
+    const quiet = { cron: '@yearly', onError: ignore, onNotice: ignore };
+    const running = client.schedule('job', { ...quiet, ...options }, body);
+    await cluster.advance(500);
+    await client.job('job').trigger();
+    await cluster.advance(5_000);
+    const { result, error } = (await client.job('job').runs()).findLast((it) => it.type === 'run');
+    await Promise.all([client.shutdown(), running]);
+    return { result, error, written: [...data.keys()] };
+  });
+}
+
+const inTurn = async (write, ...names) => {
+  for (const name of names) await write(name);
+};
+
+test.each([
+  ['one write', ({ write }) => void write('bob')],
+  ['forEach', ({ write }) => ['ada', 'bob'].forEach(write)],
+  ['a write that fails before the job returns', ({ write, sleep }) => (write('bob'), sleep(500))],
+  ['a later write of a loop', ({ write }) => void inTurn(write, 'ada', 'bob').catch(ignore)],
+])('the tick fails with %s', async (_, job) => {
+  expect(await firstRunOf(job)).toMatchObject({
+    result: 'failed',
+    error: expect.stringContaining('declined'),
+  });
+});
+
+test('the tick succeeds once its writes have', async () => {
+  const run = await firstRunOf(({ write }) => void inTurn(write, 'ada', 'cy'));
+  expect(run).toEqual({ result: 'succeeded', error: undefined, written: ['ada', 'cy'] });
+});
+
+test.each([
+  ['at once', ({ write }) => write('bob').catch(ignore)],
+  [
+    'after the write has failed',
+    async ({ write, sleep }) => {
+      const writing = write('bob');
+      await sleep(500);
+      await writing.catch(ignore);
+    },
+  ],
+])('a job that handles the error %s succeeds', async (_, job) => {
+  expect((await firstRunOf(job)).result).toBe('succeeded');
+});
+
+test('runTimeoutMs ends the wait for a loop that never stops', async () => {
+  const job = ({ write }) => void inTurn(write, ...Array(30).fill('ada'));
+  expect((await firstRunOf(job, { runTimeoutMs: 550 })).result).toBe('timed-out');
+});
+
+const driver = { query: ignore, on: ignore, execute: ignore, end: ignore };
+
+test.each([
+  ['keys', (tick) => tick.leadership.guard.put('key', 1)],
+  ['files', (tick) => files('.').write(tick, 'a', 'b', 'extra')],
+  ['LevelDB', (tick) => level({}).write(tick.leadership, [], 'extra')],
+  ['MongoDB', (tick) => mongodb({ databaseName: 'a', collection: ignore }).write([tick], 1)],
+  ['MySQL', (tick) => mysql(driver).write(tick, 1)],
+  ['PostgreSQL', (tick) => postgres(driver).write(tick, 1)],
+  ['Redis', (tick) => redis({ isOpen: true }).write(tick, 1)],
+  ['Redis, with buffers', (tick) => redis({ isOpen: true }).writeBuffer(tick, 1)],
+  ['S3', (tick) => s3({ middlewareStack: 0 }, { bucket: 'a' }).write(tick, [], 'extra')],
+])('the tick fails with a write that the guard of %s rejects', async (_, write) => {
+  let writing;
+  const { result, error } = await firstRunOf(({ tick }) => void (writing = write(tick)));
+  const { message } = await writing.catch((it) => it);
+  expect([result, error]).toEqual(['failed', expect.stringContaining(message)]);
+});
