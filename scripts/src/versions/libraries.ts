@@ -10,6 +10,8 @@ const COMPANIONS: Readonly<Record<string, readonly string[]>> = {
   '@mikro-orm/core': ['@mikro-orm/mysql', '@mikro-orm/postgresql'],
 };
 
+export const withCompanions = (main: string): string[] => [main, ...(COMPANIONS[main] ?? [])];
+
 interface Manifest {
   readonly packageManager?: string;
   readonly dependencies?: Record<string, string>;
@@ -23,7 +25,7 @@ function dependenciesFor(main: string, version: string): (readonly [string, stri
   // that bypass its patch.
   if (main === 'postgres' && version.startsWith('3.'))
     return [['postgres-3', `npm:postgres@${version}`]];
-  return [main, ...(COMPANIONS[main] ?? [])].map((name) => [name, version]);
+  return withCompanions(main).map((name) => [name, version]);
 }
 
 /** Copies the checkout `root` to `copy`, and installs the given library versions there. */

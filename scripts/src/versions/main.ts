@@ -6,8 +6,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { copyWith } from './libraries.js';
-import { installRuntime, newestOf } from './programs.js';
+import { copyWith, withCompanions } from './libraries.js';
+import { installRuntime, newestOfAll } from './programs.js';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const MANUAL = readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8');
@@ -101,7 +101,7 @@ function testLibraries(which: 'oldest' | 'newest'): void {
   const versions = new Map<string, string>();
   const rows = MANUAL.matchAll(/^\| `(\S+)` \| ([\d.]+) \| ([\d.]+) \|$/gm);
   for (const [, name = '', oldest = '', series] of rows) {
-    const version = which === 'oldest' ? oldest : newestOf(name, 'latest');
+    const version = which === 'oldest' ? oldest : newestOfAll(withCompanions(name));
     if (which === 'newest') compareWithManual(name, version, series);
     versions.set(name, version);
   }

@@ -21,11 +21,18 @@ export interface Runtime {
   readonly version: string;
 }
 
+const { compare } = new Intl.Collator('en', { numeric: true });
+
+/** The highest version that all of these npm packages have reached. */
+export function newestOfAll(names: readonly string[]): string {
+  const versions = names.map((name) => newestOf(name, 'latest'));
+  return versions.reduce((one, other) => (compare(one, other) < 0 ? one : other));
+}
+
 /** The highest version of an npm package that matches a range or tag. */
-export function newestOf(name: string, range: string): string {
+function newestOf(name: string, range: string): string {
   const args = ['view', '--loglevel=error', '--json', `${name}@${range}`, 'version'];
   const found = JSON.parse(execFileSync('npm', args, { encoding: 'utf8' })) as string | string[];
-  const { compare } = new Intl.Collator('en', { numeric: true });
   return [found].flat().reduce((one, other) => (compare(one, other) > 0 ? one : other));
 }
 
