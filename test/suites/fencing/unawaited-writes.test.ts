@@ -39,29 +39,27 @@ function firstRunOf(job, options = {}) {
   });
 }
 
-const inTurn = async (write, ...names) => {
-  for (const name of names) await write(name);
-};
-
 test.each([
   ['one write', ({ write }) => void write('bob')],
   ['forEach', ({ write }) => ['ada', 'bob'].forEach(write)],
   ['a write that fails before the job returns', ({ write, sleep }) => (write('bob'), sleep(500))],
-  ['a later write of a loop', ({ write }) => void inTurn(write, 'ada', 'bob').catch(ignore)],
 ])('the tick fails with %s', async (_, job) => {
-  expect(await firstRunOf(job)).toMatchObject({
-    result: 'failed',
-    error: expect.stringContaining('declined'),
-  });
+  const error = expect.stringContaining('declined');
+  expect(await firstRunOf(job)).toMatchObject({ result: 'failed', error });
 });
 
 test('the tick succeeds once its writes have', async () => {
-  const run = await firstRunOf(({ write }) => void inTurn(write, 'ada', 'cy'));
+  const run = await firstRunOf(({ write }) => ['ada', 'cy'].forEach(write));
   expect(run).toEqual({ result: 'succeeded', error: undefined, written: ['ada', 'cy'] });
 });
 
 test.each([
   ['at once', ({ write }) => write('bob').catch(ignore)],
+  ['after it has returned', ({ write }) => void write('bob').catch(ignore)],
+  [
+    'of the first of two writes',
+    ({ write }) => Promise.all(['bob', 'bob'].map(write)).catch(ignore),
+  ],
   [
     'after the write has failed',
     async ({ write, sleep }) => {
@@ -74,9 +72,21 @@ test.each([
   expect((await firstRunOf(job)).result).toBe('succeeded');
 });
 
-test('runTimeoutMs ends the wait for a loop that never stops', async () => {
-  const job = ({ write }) => void inTurn(write, ...Array(30).fill('ada'));
-  expect((await firstRunOf(job, { runTimeoutMs: 550 })).result).toBe('timed-out');
+test.each([
+  ['has forgotten', ({ write }) => void write('ada'), 'timed-out'],
+  ['has given up', ({ write, sleep }) => Promise.race([write('ada'), sleep(10)]), 'succeeded'],
+])('a write that the job %s outlasts runTimeoutMs', async (_, job, result) => {
+  expect((await firstRunOf(job, { runTimeoutMs: 50 })).result).toBe(result);
+});
+
+test("the stack of a write's error names the job", async () => {
+  let stack;
+  const sendCommand = () => Promise.resolve(['failed', 'declined', 0]);
+  async function chargeBob({ tick }) {
+    await redis({ isOpen: true, options: {}, sendCommand }).write(tick, [['INCR', 'bob']]);
+  }
+  await firstRunOf(chargeBob, { onError: (error) => ({ stack } = error) });
+  expect(stack).toContain('async chargeBob');
 });
 
 const driver = { query: ignore, on: ignore, execute: ignore, end: ignore };
@@ -86,7 +96,7 @@ test.each([
   ['files', (tick) => files('.').write(tick, 'a', 'b', 'extra')],
   ['LevelDB', (tick) => level({}).write(tick.leadership, [], 'extra')],
   ['MongoDB', (tick) => mongodb({ databaseName: 'a', collection: ignore }).write([tick], 1)],
-  ['MySQL', (tick) => mysql(driver).write(tick, 1)],
+  ['MySQL', (tick) => mysql(driver).write(new Set([tick]), 1)],
   ['PostgreSQL', (tick) => postgres(driver).write(tick, 1)],
   ['Redis', (tick) => redis({ isOpen: true }).write(tick, 1)],
   ['Redis, with buffers', (tick) => redis({ isOpen: true }).writeBuffer(tick, 1)],

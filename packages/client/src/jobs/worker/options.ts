@@ -103,7 +103,7 @@ export interface Tick {
 /**
  * The scheduled function. The attempt has succeeded when it returns, unless it has used its signal
  * or leadership and was told to stop. It may then have ended early, so the tick is repeated.
- * The attempt also waits for guarded writes that the function has not awaited, and fails with them.
+ * If the function has forgotten to await a guarded write, the attempt awaits that write.
  */
 export type Job = (tick: Tick) => unknown;
 

@@ -35,10 +35,9 @@ import {
 import type { Leadership } from '../../elections/leadership.js';
 import { RaftdError } from '../../base/errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
-import type { TxnCompare, TxnOperation, TxnResult } from '../../keys/txn.js';
+import type { TxnCompare, TxnOperation } from '../../keys/txn.js';
 import { pause } from '../../time/waiting.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
-import { outsideAttempt } from './job-writes.js';
 import type { Plan } from './options.js';
 import { readHistory, recordOf } from '../operators/read.js';
 
@@ -286,10 +285,10 @@ export class JobStore {
       compare.push({ key: request.key, target: 'version', operator: '>', operand: 0 });
       then.push({ type: 'put', key: request.key, value: encodeRequest(request) });
     }
-    const write = (): Promise<TxnResult> =>
-      this.#leadership.guard.txn({ compare, then, else: [{ type: 'get', key }] });
     const reply = await retryTransient(this.#host, () =>
-      outsideAttempt(this.#leadership, write).catch((error: unknown) => this.#onRefusal(error)),
+      this.#leadership.guard
+        .txn({ compare, then, else: [{ type: 'get', key }] })
+        .catch((error: unknown) => this.#onRefusal(error)),
     );
     if (reply === undefined) return false;
     const found = reply.results.find((result) => result.type === 'get')?.record;

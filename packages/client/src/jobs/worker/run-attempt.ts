@@ -135,7 +135,7 @@ export class Attempts {
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
   async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
-    const { host, plan, leadership } = this.#context;
+    const { plan, leadership } = this.#context;
     const { signal } = tick;
     const checks = stopChecksOf(leadership);
     let sawAbort = false;
@@ -153,7 +153,7 @@ export class Attempts {
       checks.count = 0;
       using writes = new JobWrites(leadership);
       await plan.job(tick);
-      await writes.finish(host.ports.timers, signal);
+      await writes.awaitForgotten();
       const hasReturned = !sawAbort;
       // Nothing shows who has used a signal, so any job that has taken it may have ended early.
       if (checks.count === 0 || !signal.aborted) return { type: 'succeeded', tick, hasReturned };
