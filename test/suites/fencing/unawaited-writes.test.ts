@@ -10,6 +10,7 @@ import { createFence as redis } from '@raftd/fencing/redis';
 import { createFence as s3 } from '@raftd/fencing/s3';
 import { withTestCluster } from '@raftd/testing';
 import { expect, test } from 'vitest';
+import { recordWarnings } from './warnings.js';
 
 const ignore = () => undefined;
 
@@ -39,6 +40,15 @@ function firstRunOf(job, options = {}) {
   });
 }
 
+async function writeQuietly(write, microtasks) {
+  for (let left = microtasks; left > 0; left -= 1) await Promise.resolve();
+  try {
+    await write('bob');
+  } catch {
+    // The write is optional.
+  }
+}
+
 test.each([
   ['one write', ({ write }) => void write('bob')],
   ['forEach', ({ write }) => ['ada', 'bob'].forEach(write)],
@@ -48,6 +58,17 @@ test.each([
   expect(await firstRunOf(job)).toMatchObject({ result: 'failed', error });
 });
 
+test("if the job throws too, the write's error is reported", async () => {
+  const warnings = recordWarnings();
+  const run = await firstRunOf(async ({ write, sleep }) => {
+    void write('bob');
+    await sleep(500);
+    throw new Error('other');
+  });
+  expect(run.error).toContain('other');
+  expect(warnings()).toMatch(/did not await failed: .*declined/);
+});
+
 test('the tick succeeds once its writes have', async () => {
   const run = await firstRunOf(({ write }) => ['ada', 'cy'].forEach(write));
   expect(run).toEqual({ result: 'succeeded', error: undefined, written: ['ada', 'cy'] });
@@ -55,6 +76,10 @@ test('the tick succeeds once its writes have', async () => {
 
 test.each([
   ['at once', ({ write }) => write('bob').catch(ignore)],
+  ...[0, 1, 2].map((microtasks) => [
+    `in a function that writes after ${microtasks} microtasks`,
+    async ({ write }) => void writeQuietly(write, microtasks),
+  ]),
   ['after it has returned', ({ write }) => void write('bob').catch(ignore)],
   [
     'of the first of two writes',

@@ -6,26 +6,36 @@ import { WatchedPromise } from '../../base/watched-promise.js';
 import { type GrantView, viewIn } from '../../elections/grant-for-guards.js';
 import type { Leadership } from '../../elections/leadership.js';
 
-/** Follows the guarded writes of a leadership, until it is disposed of. */
+/** Follows the guarded writes of a leadership while a job's function runs. */
 export class JobWrites {
   readonly #view: GrantView;
+  readonly #report: (error: unknown) => void;
   /** The writes that are running, or have failed without a handler. */
   readonly #open = new Set<WatchedPromise<unknown>>();
-  #isOver = false;
 
-  constructor(leadership: Leadership) {
+  /** `report` gets the errors of forgotten writes if the function has thrown. */
+  constructor(leadership: Leadership, report: (error: unknown) => void) {
     this.#view = viewIn(leadership);
+    this.#report = report;
     this.#view.onWrite = (writing) => this.#follow(writing);
   }
 
-  /** Awaits the writes that have no handler. */
+  /** Call this when the function has returned. */
   async awaitForgotten(): Promise<void> {
-    await Promise.all([...this.#open].filter(({ use }) => !use.isHandled));
+    await Promise.all(await this.#takeForgotten());
   }
 
   [Symbol.dispose](): void {
-    this.#isOver = true;
+    void this.#takeForgotten().then((writes) => {
+      for (const write of writes) write.catch(this.#report);
+    });
+  }
+
+  async #takeForgotten(): Promise<Promise<unknown>[]> {
     this.#view.onWrite = undefined;
+    // An `await` of a write adds its handler one microtask later.
+    await Promise.resolve();
+    return [...this.#open].filter(({ use }) => !use.isHandled);
   }
 
   #follow<T>(writing: Promise<T>): Promise<T> {
@@ -35,7 +45,7 @@ export class JobWrites {
     };
     const onError = (error: unknown): never => {
       if (given.use.isHandled) this.#open.delete(given);
-      else if (!this.#isOver) given.ignoreRejection();
+      else given.ignoreRejection();
       throw error;
     };
     // An error's stack shows the job's line only if the promises form a single chain.

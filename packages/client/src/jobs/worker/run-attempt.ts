@@ -135,7 +135,7 @@ export class Attempts {
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
   async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
-    const { plan, leadership } = this.#context;
+    const { host, plan, leadership } = this.#context;
     const { signal } = tick;
     const checks = stopChecksOf(leadership);
     let sawAbort = false;
@@ -151,7 +151,9 @@ export class Attempts {
         signal.throwIfAborted();
       }
       checks.count = 0;
-      using writes = new JobWrites(leadership);
+      using writes = new JobWrites(leadership, (error) =>
+        reportError(host.ports, `a write that job '${plan.name}' did not await failed`, error),
+      );
       await plan.job(tick);
       await writes.awaitForgotten();
       const hasReturned = !sawAbort;
