@@ -183,6 +183,9 @@ export function testRaiseFirst(sql: SqlAdapter) {
     const fence = sql.fence({ lock: old.lock });
     await fence.protect('log', old.lock);
     const transact = vi.spyOn(fence, 'transact');
+    // A busy machine can delay the body, after which `raise` rightly sends its own transaction.
+    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+    onTestFinished(() => now.mockRestore());
     await client.lock(old.lock).run(async (lock) => {
       await fence.raise(lock);
       expect(transact).toHaveBeenCalledOnce();
