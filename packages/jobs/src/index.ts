@@ -17,7 +17,12 @@ export {
   tickText,
   type Zones,
 } from './timing/local-time.js';
-export { isMissingTick, missingAround, missingBetween } from './timing/missing-dates.js';
+export {
+  isMissingTick,
+  missingAfterChange,
+  missingAround,
+  missingBetween,
+} from './timing/missing-dates.js';
 export { type TimeInput, toSpan, toTimeMs, toWhen, type When } from './timing/time-input.js';
 export { readableTimeline, Timeline } from './timing/timeline.js';
 export {

@@ -80,6 +80,22 @@ export function missingAround(timeline: Timeline, timeMs: number): readonly numb
 }
 
 /**
+ * The past dates that are missing because the last change of the schedule has removed their ticks.
+ * After a move to a western zone, such a date can be up to two days before that of the last tick.
+ */
+export function missingAfterChange(timeline: Timeline): readonly number[] {
+  const { calendar, throughMs } = timeline.periods.at(-2) ?? {};
+  if (calendar === undefined || throughMs === undefined) return [];
+  const firstMs = calendar.after(throughMs);
+  return [firstMs, firstMs && calendar.after(firstMs)]
+    .filter((ms) => ms !== undefined)
+    .map((ms) => dateTickOf(timeline.schedules, dayIn(calendar.timezone, ms)))
+    .filter((ms) => ms < throughMs)
+    .flatMap((ms) => [ms, ...missingAround(timeline, ms)])
+    .filter((ms) => isMissingTick(timeline, ms));
+}
+
+/**
  * Returns the day, week or longer period that contains `timeMs`, if the job should have run in that
  * period but has no scheduled tick in it.
  */

@@ -428,3 +428,19 @@ test.each([
 ])('the expression %j is read as %j', (written, cron) => {
   expect(new Calendar(written).cron).toBe(cron);
 });
+
+test('a missing date that gets a tick in a western zone is open again if it loses that tick', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const eastern = { ...EARLY, timezone: 'Asia/Tokyo' };
+    let { stop, job } = await change(cluster, LATE, '2026-01-02T12:00:00Z', eastern, 0.25);
+    const missingWith = async (schedule) => {
+      await stop();
+      const next = await worker(cluster, () => undefined, schedule);
+      [stop, job] = [next.stop, next.client.job('job')];
+      await cluster.advance(1_000);
+      return (await job.show()).missingDates;
+    };
+    expect((await job.ticks())[0]).toMatchObject({ date: '2026-01-03', outcome: 'succeeded' });
+    expect(await missingWith(LATE)).toEqual([]);
+    expect(await missingWith(eastern)).toEqual(['2026-01-02']);
+  }));

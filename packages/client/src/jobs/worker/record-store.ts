@@ -11,6 +11,7 @@ import {
   type JobNote,
   type JobRecord,
   type JobRun,
+  missingAfterChange,
   missingAround,
   missingText,
   NO_COUNTS,
@@ -219,8 +220,10 @@ export class JobStore {
     if (!this.#hasNewOutcomes && tick === this.#record.tick) return missingMs;
     const timeline = this.timelineOf(record);
     const doneMs = Date.parse(tick);
-    const times = new Set([doneMs, Math.max(doneMs, schedules?.at(-1)?.sinceMs ?? 0)]);
+    const changedMs = schedules?.at(-1)?.sinceMs ?? 0;
+    const times = new Set([doneMs, Math.max(doneMs, changedMs)]);
     const added = [...times].flatMap((timeMs) => missingAround(timeline, timeMs));
+    if (changedMs >= doneMs) added.push(...missingAfterChange(timeline));
     // Only a new leader changes the schedule, which can give a missing date its tick again.
     const kept = missingMs.filter((ms) => !this.#hasNewOutcomes || isMissingTick(timeline, ms));
     return [...new Set([...kept, ...added])];
