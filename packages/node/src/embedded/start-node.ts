@@ -96,6 +96,9 @@ class NodeProcess {
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
     this.#child = child;
+    // After an asynchronous `send`, as on Windows, the channel no longer keeps the application
+    // alive, which could then exit before `close` is emitted. Bun's channel has no `ref`.
+    (child.channel as { ref?(): void } | undefined)?.ref?.();
     // If the process could not start or has exited, `closed` reports that.
     if (child.connected) child.send(launch, () => undefined);
     child.on('error', (cause) => {
