@@ -2,7 +2,15 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,6 +24,7 @@ import { blocksOf, docsPage } from '../../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const INSTALLED = join(ROOT, 'test/processes/packaging/installed');
+const WINE = join(homedir(), '.cache/raftd/wine/usr/lib/wine');
 const NODE = join(homedir(), '.cache/raftd/windows/node.exe');
 
 describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_000 }, () => {
@@ -25,7 +34,7 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     cwd: project,
     stdio: 'ignore',
     env: {
-      PATH: process.env['PATH'],
+      PATH: WINE,
       HOME: scratch,
       LC_ALL: 'C.UTF-8',
       WINEPREFIX: join(scratch, 'wine'),
@@ -37,9 +46,8 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
 
   beforeAll(async () => {
     scratch = mkdtempSync(join(tmpdir(), 'raftd-wine-'));
-    await execute(ROOT, 'sh', '-c', `wine --version && test -f '${NODE}'`).catch((cause) => {
-      throw new Error('Wine or node.exe is missing: run .ci/install-wine', { cause });
-    });
+    if (![join(WINE, 'wine'), NODE].every(existsSync))
+      throw new Error('Wine or node.exe is missing: run .ci/install-wine');
     console.info('packing and installing raftd');
     const packed = await execute(ROOT, 'npm', 'pack', '--silent', '--pack-destination', scratch);
     const tarball = packed.trim();
