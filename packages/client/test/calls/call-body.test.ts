@@ -25,6 +25,7 @@ describe('pendingBytesMax', () => {
   it.each([
     ['a put', 30, (client) => client.put(text(10), text(20))],
     ['metadata', 20, (client) => client.election('e').campaign({ metadata: Buffer.alloc(20) })],
+    ['the names of further locks', 20, (client) => client.locks(['a', text(20)]).acquire()],
     ['a comparison of values', 30, txn({ compare: compare('value', text(20)) })],
     ['a comparison of versions', 10, txn({ compare: compare('version', 1) })],
     ['both branches', 60, txn({ then: [put], else: [put] })],

@@ -1,6 +1,7 @@
 import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { connectWith } from '../../src/api/connect-with.js';
+import { SecondClusterCheck } from '../../src/calls/second-cluster.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
@@ -94,4 +95,87 @@ it('no further node is asked if there are no more endpoints than members', async
   await world.advance(10);
   valueOf(connecting);
   expect(other.node(2).dials).toBe(0);
+});
+
+it('the refusal names both clusters', async () => {
+  const connecting = watchOutcome(connect(1));
+  await world.advance(50);
+  const address = other.node(2).address;
+  expect(errorOf(connecting).details).toEqual({ expected: 'cluster', found: 'other', address });
+});
+
+describe('the check', () => {
+  const welcome = (ids, fields = {}) => ({
+    clusterId: 'own',
+    nodeId: 'a',
+    leader: { id: 'a' },
+    members: [...ids].map((id) => ({ id, address: id })),
+    ...fields,
+  });
+
+  /** Starts it after a handshake of 30 ms with the first of the seeds. */
+  async function start(seeds, own) {
+    const asked = new Map();
+    const events = [];
+    const dial = ({ address, hello, handlers }) => {
+      asked.set(address, { hello, ...handlers });
+      return { close: () => handlers.onClose() };
+    };
+    const check = new SecondClusterCheck(world.ports(dial), [...seeds], 1_000, {
+      onPassed: () => events.push('passed'),
+      onFound: () => events.push('found'),
+    });
+    await world.advance(130);
+    check.start({ address: seeds[0], startedAtMs: 100 }, own);
+    return { check, asked, events };
+  }
+
+  it.each([
+    ['axy', 'ab', 'xy'],
+    ['xaby', 'ab', 'y'],
+    ['xab', 'ab', ''],
+    ['xa', 'a', 'a'],
+  ])('of the endpoints %s with the members %s asks "%s"', async (seeds, members, expected) => {
+    const { check, asked } = await start(seeds, welcome(members));
+    expect([...asked.keys()].join('')).toBe(expected);
+    expect(check.isWaiting).toBe(expected !== '');
+    for (const { hello } of asked.values()) expect(hello).toEqual({ type: 'client-hello' });
+  });
+
+  it('waits for every endpoint', async () => {
+    const { asked, events } = await start('axy', welcome('a'));
+    asked.get('x').onClose();
+    expect(events).toEqual([]);
+    asked.get('y').onWelcome(welcome('a'));
+    expect(events).toEqual(['passed']);
+  });
+
+  it('passes once, 200 ms later than the first handshake, and holds up no exit', async () => {
+    const { events } = await start('ax', welcome('a'));
+    expect(world.liveTimers.ref).toBe(0);
+    await world.advance(229);
+    expect(events).toEqual([]);
+    await world.advance(2);
+    expect(events).toEqual(['passed']);
+    await world.advance(1_000);
+    expect(events).toEqual(['passed']);
+  });
+
+  it('reports nothing after it was stopped', async () => {
+    const { check, asked, events } = await start('axy', welcome('a'));
+    check.stop();
+    asked.get('x').onWelcome(welcome('a', { clusterId: 'other' }));
+    expect(events).toEqual([]);
+  });
+
+  it.each([
+    ['has a leader', welcome('ab'), 'found'],
+    ['is one of two without a leader', welcome('ab', { leader: undefined }), 'passed'],
+    ['is not the only member', welcome('b', { leader: undefined }), 'passed'],
+    ['knows no member', welcome('', { leader: undefined }), 'passed'],
+  ])('judges a node of another cluster that %s', async (_, found, event) => {
+    const { asked, events } = await start('ax', welcome('a'));
+    asked.get('x').onWelcome({ ...found, clusterId: 'other' });
+    expect(events).toEqual([event]);
+  });
 });

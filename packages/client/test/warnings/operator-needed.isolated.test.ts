@@ -1,11 +1,13 @@
 import { once } from 'node:events';
 import { captureWarnings } from '@raftd/test/expected-warnings';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { RaftdError } from '../../src/base/errors.js';
+import { retryTransient } from '../../src/calls/recipe-host.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
-captureWarnings('RAFTD_FEATURE_UNAVAILABLE');
+captureWarnings('RAFTD_FEATURE_UNAVAILABLE', 'RAFTD_NO_SPACE');
 
 it('an election says why it waits for a feature level, and leads once that is raised', async () => {
   const warned = once(process, 'warning');
@@ -28,4 +30,16 @@ it('an election says why it waits for a feature level, and leads once that is ra
   cluster.node(1).script = undefined;
   await world.advance(30_000);
   valueOf(running);
+});
+
+it('a request of a job or of shards says why it waits for space', async () => {
+  const warned = once(process, 'warning');
+  const world = new World();
+  // A process warns once a minute.
+  world.block(3_600_000);
+  const request = vi.fn().mockRejectedValueOnce(new RaftdError('QUOTA_EXCEEDED', 'it is full'));
+  const retrying = watchOutcome(retryTransient({ ports: world.ports() }, request));
+  await world.advance(30_000);
+  valueOf(retrying);
+  expect((await warned)[0]).toMatchObject({ code: 'RAFTD_NO_SPACE' });
 });
