@@ -7,9 +7,10 @@ import { SOMETIMES, type Sometimes } from '../../src/harnesses/storm/sometimes/s
  * A sample of what `npm run sim -- storm` runs by the thousand, here so that the branches which
  * simulation alone takes are counted. Seeds are fixed: a red build stays red.
  */
-const SEEDS = 36;
 const FIXED_SEED = 20_250_101;
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? FIXED_SEED);
+/** With the fixed seed, only the last one has a torn write. */
+const SEEDS = [...Array(36).keys(), 53].map((offset) => FIRST_SEED + offset);
 const STORM_MS = 25_000;
 
 /** So many seeds may pass without these; and without a few others, where seeds are not fixed. */
@@ -35,9 +36,9 @@ const SELDOM: readonly Sometimes[] = [
 const OTHERS_MAX = FIRST_SEED === FIXED_SEED ? 0 : 3;
 
 describe('storms', () => {
-  it(`${SEEDS} seeds pass all checkers`, async () => {
+  it(`${SEEDS.length} seeds pass all checkers`, async () => {
     const happened = new Map<string, number>();
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
+    for (const seed of SEEDS) {
       const result = await runStorm(planStorm(seed, { stormMs: STORM_MS }));
       const page = `npm run sim -- replay ${seed}: ${JSON.stringify(result.failure)}`;
       expect(result.failure, page).toBeUndefined();
