@@ -1,7 +1,7 @@
 import type { LeaderHint, Welcome } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
 import { backOffMs } from '../../src/calls/back-off.js';
-import { Endpoints, parseEndpoints } from '../../src/calls/endpoints.js';
+import { Endpoints, isAddress, parseEndpoints } from '../../src/calls/endpoints.js';
 import { RaftdError } from '../../src/base/errors.js';
 
 const hint = (term: number, id: string): LeaderHint =>
@@ -149,4 +149,14 @@ it('refuses endpoints of which no host can exist, but not a list that has a usab
     /endpoints.*host name.*10\.0\.0\.256/,
   );
   expect(parseEndpoints('10.0.0.256:7400,ws://proxy/raftd')).toHaveLength(2);
+});
+
+it.each([
+  ['host:7400', true],
+  ['[::1]:7400', true],
+  ['ws://host:7400', false],
+  ['host:7400/path', false],
+  ['host', false],
+])("%s is a member's address: %s", (text, expected) => {
+  expect(isAddress(text)).toBe(expected);
 });

@@ -88,6 +88,38 @@ describe('a client', () => {
     expect(sent()).toEqual(['delete-range', 'b', 'delete-range', 'delete-range', 'a']);
   });
 
+  it('sends the first part of a range delete after an earlier put', async () => {
+    watchOutcome(client.put('a', '', { ifAbsent: true, ttlMs: 5_000 }));
+    watchOutcome(client.deleteRange({ prefix: 'a' }));
+    await world.advance(20);
+    expect(sent()).toEqual(['lease-grant', 'txn', 'delete-range']);
+  });
+
+  it('sends a put that waited for a range delete at once, if that is canceled', async () => {
+    cluster.node(1).answerDelayMs = 100;
+    const stop = new AbortController();
+    watchOutcome(client.deleteRange({ prefix: 'a' }, { signal: stop.signal }));
+    watchOutcome(client.put('a', ''));
+    await world.advance(20);
+    expect(sent()).toEqual(['delete-range']);
+    stop.abort();
+    await world.advance(20);
+    expect(sent()).toEqual(['delete-range', 'a']);
+  });
+
+  it.each([
+    ['a', ['a', 'a']],
+    ['b', ['a', 'b', 'a']],
+  ])('whose put of a finds no lease, after a later put of %s, sends %j', async (key, puts) => {
+    const error = { code: 'LEASE_NOT_FOUND', message: 'not yet', details: {} };
+    cluster.node(1).script = (_, usual) =>
+      sent().length === 2 ? { type: 'error', error } : usual();
+    watchOutcome(client.put('a', '', { ttlMs: 5_000 }));
+    watchOutcome(client.put(key, ''));
+    await world.advance(20);
+    expect(sent().filter((it) => !it.startsWith('lease-'))).toEqual(puts);
+  });
+
   it('counts a waiting put with a TTL once, also after others have been sent', async () => {
     for (let round = 0; round < 2; round += 1) {
       cluster.node(1).kill();

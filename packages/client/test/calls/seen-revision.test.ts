@@ -1,4 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
+import { SeenRevision } from '../../src/calls/seen-revision.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
@@ -52,12 +53,12 @@ it('a stale read may be older', async () => {
   expect(valueOf(await outcomeOf(reading)).revision).toBe(seen - 1);
 });
 
-it('a later page may be older', async () => {
-  const pages = client.range({ prefix: '' }, { limit: 1 })[Symbol.asyncIterator]();
-  await outcomeOf(pages.next());
-  await outcomeOf(client.put('c', ''));
-  answerWith(seen);
-  expect(valueOf(await outcomeOf(pages.next())).value.revision).toBe(seen);
+it.each([
+  ['a later page', 'range-next', 'range'],
+  ["a result of etcd's API", 'etcd-read', 'etcd-result'],
+])('%s may be older', (_, asked, type) => {
+  const call = { seenRevision: 5, body: { type: 'query', query: { type: asked } } };
+  expect(new SeenRevision().check(call, { type, revision: 4 })).toBeUndefined();
 });
 
 it('a call may be older than the answer to a later one, which still counts', async () => {

@@ -119,12 +119,13 @@ describe('the check', () => {
     const events = [];
     const dial = ({ address, hello, handlers }) => {
       asked.set(address, { hello, ...handlers });
-      return { close: () => handlers.onClose() };
+      return { close: () => undefined };
     };
     const check = new SecondClusterCheck(world.ports(dial), [...seeds], 1_000, {
       onPassed: () => events.push('passed'),
       onFound: () => events.push('found'),
     });
+    expect(check.isWaiting).toBe(false);
     await world.advance(130);
     check.start({ address: seeds[0], startedAtMs: 100 }, own);
     return { check, asked, events };
@@ -134,12 +135,27 @@ describe('the check', () => {
     ['axy', 'ab', 'xy'],
     ['xaby', 'ab', 'y'],
     ['xab', 'ab', ''],
+    ['xy', 'ab', ''],
     ['xa', 'a', 'a'],
   ])('of the endpoints %s with the members %s asks "%s"', async (seeds, members, expected) => {
     const { check, asked } = await start(seeds, welcome(members));
     expect([...asked.keys()].join('')).toBe(expected);
     expect(check.isWaiting).toBe(expected !== '');
     for (const { hello } of asked.values()) expect(hello).toEqual({ type: 'client-hello' });
+  });
+
+  it('asks nobody while its own cluster has no leader', async () => {
+    const { asked } = await start('axy', welcome('ab', { leader: undefined }));
+    expect(asked.size).toBe(0);
+  });
+
+  it('forgets the earlier cluster when it starts again', async () => {
+    const { check, asked, events } = await start('ax', welcome('a'));
+    const earlier = asked.get('x');
+    const restored = welcome('a', { clusterId: 'restored' });
+    check.start({ address: 'a', startedAtMs: 100 }, restored);
+    for (const handlers of [earlier, asked.get('x')]) handlers.onWelcome(restored);
+    expect(events).toEqual(['passed']);
   });
 
   it('waits for every endpoint', async () => {
