@@ -425,3 +425,16 @@ describe('a lease', () => {
     expect(lease.signal.reason).toMatchObject({ reason: 'closed' });
   });
 });
+
+it('a lease is revoked if its grant was applied, but timed out', async () => {
+  cluster.node(1).script = ({ logged }, usual) => {
+    const reply = usual();
+    return logged?.command.type === 'lease-grant' ? undefined : reply;
+  };
+  const granting = watchOutcome(client.lease({ ttlMs: 60_000, timeoutMs: 100 }));
+  await world.advance(50);
+  expect(cluster.state.leases.size).toBe(1);
+  await world.advance(1_000);
+  expect(errorOf(granting).class).toBe('indeterminate');
+  expect(cluster.state.leases.size).toBe(0);
+});
