@@ -22,13 +22,14 @@ export const COMMITS = {
   '1.0.0': 'd5dbb0ba128be0e7ad9b6b8b0e2adea2a67c926b',
   '1.1.0': 'dd16fe99b704ff868c56923cd2ec87854d7437db',
   '1.2.0': '7d4ad9100245fcc833c4519e9bacda94d956d4a4',
+  '2.0.0': 'e3213ef7dcd61cd4aef7fac87fedf226d19482b3',
 } as const;
 
 export type Release = keyof typeof COMMITS;
 
 /** Oldest first. */
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
-export const LAST_RELEASE = '1.2.0';
+export const LAST_RELEASE = '2.0.0';
 
 /** This release and all later ones. */
 export function releasesSince(first: Release): readonly Release[] {

@@ -92,9 +92,8 @@ for (const release of [undefined, LAST_RELEASE])
     const lastMs = Date.parse(jobs[0].lastAt);
     const ran = await work(name, cron, (count) => count === 2, worker);
     expect(ran).toEqual([lastMs + 1_000, lastMs + 2_000]);
-    const open = release ? 'failed' : 'unconfirmed';
-    expect(await outcomes(name, first)).toEqual(['succeeded', open, open, 'unknown']);
-    expect(await outcomes(name, { from: lastMs, to: lastMs })).toEqual([open]);
+    expect(await outcomes(name, first)).toEqual(expected);
+    expect(await outcomes(name, { from: lastMs, to: lastMs })).toEqual(['unconfirmed']);
     expect(await outcomes(name, { from: ran[0], to: ran[0] })).toEqual(['succeeded']);
     expect((await client.job(name).show()).problem).toContain('nothing shows whether');
     expect(await client.job(name).show()).toMatchObject({ ...counts, completed: 3 });

@@ -73,8 +73,6 @@ class Team {
   readonly calls = new Map<number, { date: string; ok: boolean }>();
   /** The ticks that were seen with these outcomes. */
   readonly seen = { missing: new Set(), dropped: new Set(), skipped: new Set() };
-  /** The dates that the last release has run, which holds back no second tick. */
-  #ofOlder = new Set<string>();
   #next: 'bills' | 'fails' | 'hangs' = 'bills';
   #worker;
   /** All that were deployed. The last one is in force. */
@@ -100,7 +98,7 @@ class Team {
     for (const date of this.#dates())
       if (!this.#isBilled(date)) this.faults.add(`a date cannot be billed: ${date}`);
     const { problem } = await this.job.show();
-    if (problem && this.#ofOlder.size === 0) this.faults.add(`a billed job is failing: ${problem}`);
+    if (problem) this.faults.add(`a billed job is failing: ${problem}`);
   }
 
   #isBilled(date) {
@@ -115,13 +113,12 @@ class Team {
     return dates;
   }
 
-  #bill(tick, isOlder) {
+  #bill(tick) {
     const { scheduledAt, date } = tick;
     this.#firstDate ??= date;
-    if (isOlder) this.#ofOlder.add(date);
     const before = this.calls.get(+scheduledAt);
     const isSecond = [...this.calls].some(([ms, it]) => it.date === date && ms !== +scheduledAt);
-    const isMeant = this.#ofOlder.has(date) || this.#schedules.some((it) => hasTwoTicks(it, date));
+    const isMeant = this.#schedules.some((it) => hasTwoTicks(it, date));
     if (before?.ok || (isSecond && !isMeant)) this.faults.add(`a date runs twice: ${date}`);
     if (before && before.date !== date) this.faults.add(`a tick changes its date: ${date}`);
     const next = this.#next;
@@ -169,11 +166,9 @@ class Team {
     const { client, onJump } = await connectAs(library, this.cluster);
     const end = new AbortController();
     const quiet = { onError: () => undefined, onNotice: () => undefined };
-    // By default, the last release gives up the ticks that it drops.
-    const isOlder = library !== CURRENT;
-    const missed = isOlder ? 'all' : this.#missed;
+    const missed = this.#missed;
     const options = { ...schedule, missed, ttlMs: 600_000, signal: end.signal, ...quiet };
-    const done = client.schedule('billing', options, (tick) => this.#bill(tick, isOlder));
+    const done = client.schedule('billing', options, (tick) => this.#bill(tick));
     const stop = () => (end.abort(), done.then(() => client.close()));
     this.#worker = { onJump, stop };
     this.#schedules.push(schedule);

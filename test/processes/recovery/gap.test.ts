@@ -179,27 +179,21 @@ test.for([
     const ticks = await client.job(retried).ticks({ limit: 10_000 });
     const hasRun = ({ scheduledAtMs }) =>
       workers.of(retried).includes(new Date(scheduledAtMs).toISOString());
-    const isOpen = ({ outcome }) => /unconfirmed|failed/.test(outcome);
+    const isOpen = ({ outcome }) => outcome === 'unconfirmed';
     expect(ticks.filter((it) => isOpen(it) && hasRun(it)).length).toBeGreaterThanOrEqual(GAP_TICKS);
     expect(ticks.filter((it) => !isOpen(it) && !/succeeded|running|owed/.test(it.outcome))).toEqual(
       [],
     );
 
-    // A worker of the last release takes only the ticks that a request lists.
-    const repair = async () => {
-      await raftctl(recovered, 'job', 'retry', retried, '--all-failed');
-      for (const name of skipped) await client.job(name).skip({ allFailed: true }).catch(Date);
-    };
     await raftctl(recovered, 'election', 'unbind', JOBS[0], `schedule/${JOBS[0]}`);
-    await repair();
+    await raftctl(recovered, 'job', 'retry', retried, '--all-failed');
+    for (const name of skipped) await client.job(name).skip({ allFailed: true });
     for (const name of IMPORTS) {
       await client.put(`checkpoint/${name}`, `${Number(workers.of(name).at(-1)) + 1}`);
       expect(await raftctl(recovered, 'election', 'resume', name)).toMatchObject({ code: 0 });
     }
     const repaired = { jobs: 0, paused: 0, failingMetrics: 0, pausedMetric: 0 };
-    await expect
-      .poll(async () => (library === CURRENT || (await repair()), shown()), PATIENCE)
-      .toEqual(repaired);
+    await expect.poll(shown, PATIENCE).toEqual(repaired);
     await expect
       .poll(() => IMPORTS.every((it, at) => workers.of(it).length > pages[at]))
       .toBe(true);

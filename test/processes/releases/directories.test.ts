@@ -1,5 +1,7 @@
 // Opens the data directories and backups that each release wrote.
 
+import { join } from 'node:path';
+
 import { connect } from '@raftd/client';
 import { createFence } from '@raftd/fencing/memory';
 import { expect, test } from 'vitest';
@@ -7,7 +9,7 @@ import { expect, test } from 'vitest';
 import { FIXTURES } from '../../src/fixtures/archive.js';
 import { dataKeys, historyOf, knownIn } from '../../src/fixtures/clusters.js';
 import { httpGet } from '../../src/http-get.js';
-import { untilVoters } from '../../src/index.js';
+import { run, untilVoters } from '../../src/index.js';
 import { isSince } from '../../src/releases.js';
 import { outcome } from '../../suites/fencing/store-contract.js';
 import { openSite } from '../../suites/fixtures.js';
@@ -40,6 +42,14 @@ async function expectShardsFenced(client, stored) {
   expect(outcomes).toEqual(Array(4).fill('FENCED'));
 }
 
+/** One command has taken two locks on one lease, after another has released all three. */
+async function expectLockSet(client, tokens) {
+  const holders = () =>
+    Promise.all([...'abc'].map(async (it) => (await client.election(`set/${it}`).show())?.leader));
+  const [a, b, c] = await holders();
+  expect([a.token, b.token, b.lease, c]).toEqual([...tokens.map(BigInt), a.lease, undefined]);
+}
+
 for (const kind of ['log', 'snapshot'] as const)
   test.for(FIXTURES[kind])(
     `a killed cluster of %s with keys in its ${kind} opens whole on two of three nodes`,
@@ -58,13 +68,16 @@ for (const kind of ['log', 'snapshot'] as const)
       await client.revokeLease(facts.lease);
       expect(await client.get('leased')).toBeUndefined();
       if (isSince(release, '0.1.0')) await expectShardsFenced(client, facts.shards);
+      if (isSince(release, '2.0.0')) await expectLockSet(client, facts.lockSet);
 
       // These need feature levels 5 and 9.
       expect(await site.raftctl(['user', 'add', 'new'])).toMatchObject({ code: 0 });
       expect(await client.grantLease({ ttlMs: 60_000, id: '7' })).toMatchObject({ id: '7' });
       const status = await httpGet(`http://${site.cluster.address('n1')}/status`);
       // The level rises further only when the absent member is back.
-      expect(JSON.parse(status.body)).toMatchObject({ featureLevel: 9 });
+      expect(JSON.parse(status.body)).toMatchObject({
+        featureLevel: isSince(release, '2.0.0') ? 10 : 9,
+      });
 
       await site.start(['n3']);
       await untilVoters(client, site.ids);
@@ -103,4 +116,21 @@ test.for(FIXTURES.recovered)('the proven records of a recovery by %s stay', asyn
     peers: before.peers,
     clusters: [{ cluster: before.clusters[0].cluster, isProven: true }, before.clusters[1]],
   });
+  const status = await httpGet(`http://${site.cluster.address('n1')}/status`);
+  const paused = isSince(release, '2.0.0') ? ['import'] : [];
+  expect(JSON.parse(status.body).pausedByRecovery.names).toEqual(paused);
+});
+
+test.for(FIXTURES.secret)('a secret of %s admits its administrator and users', async (release) => {
+  const { site, facts } = await openSite(release, 'secret', 1);
+  const secret = join(site.cluster.directory, 'raftd.secret');
+  await site.cluster.startNode('n1', ['--secret-file', secret]);
+  const address = site.cluster.address('n1');
+  const asking = ['--endpoints', address, '--timeout=60s'];
+  const get = (...flags) => run('raftctl', [...asking, ...flags, 'get', 'data/key']);
+  expect((await get('--secret-file', secret)).stdout).toContain('kept');
+  const tls = { ca: `${secret}.crt` };
+  await using worker = await connect(address, { ...ASKING, tls, auth: { token: facts.token } });
+  expect((await worker.get('data/key')).valueText).toBe('kept');
+  expect((await get('--tls-ca', tls.ca)).stderr).toContain('UNAUTHENTICATED');
 });

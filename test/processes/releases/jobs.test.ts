@@ -90,12 +90,27 @@ test.for(releasesSince('0.4.0'))('a missing date of %s can be run once', (releas
 );
 
 test.for(releasesSince('1.2.0'))('a job that %s advanced runs only the later ticks', (release) =>
-  withJobs(release, 'jobs', async ({ work, dayOf, outcomes }) => {
+  withJobs(release, 'jobs', async ({ client, work, dayOf, outcomes }) => {
+    const isOpen = isSince(release, '2.0.0');
     expect((await work('advanced', DAILY)).map(dayOf)).toEqual([8, 9, 10]);
-    expect(await outcomes('advanced', 8)).toEqual([
-      ...['succeeded', 'failed', 'succeeded', 'unknown', 'unknown', 'unknown', 'unknown'],
-      'succeeded',
-    ]);
+    const passed = Array(4).fill(isOpen ? 'unconfirmed' : 'unknown');
+    const expected = ['succeeded', 'failed', 'succeeded', ...passed, 'succeeded'];
+    expect(await outcomes('advanced', 8)).toEqual(expected);
+    const { unrepaired, problem } = await client.job('advanced').show();
+    expect([unrepaired, /nothing shows/.test(problem)]).toEqual([isOpen ? 5 : 1, isOpen]);
+  }),
+);
+
+test.for(releasesSince('2.0.0'))('the ticks that %s dropped stay open until a retry', (release) =>
+  withJobs(release, 'jobs', async ({ cluster, client, work, dayOf, outcomes }) => {
+    const job = client.job('dropped');
+    const ticks = await work('dropped', DAILY);
+    expect(await outcomes('dropped', 10)).toEqual([...Array(9).fill('dropped'), 'succeeded']);
+    expect([ticks, await job.show()]).toMatchObject([[], { state: 'failing', unrepaired: 9 }]);
+    await job.retry({ allFailed: true });
+    await cluster.advance(10_000);
+    expect(ticks.map(dayOf)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
+    expect(await job.show()).toMatchObject({ state: 'idle', unrepaired: 0 });
   }),
 );
 

@@ -154,6 +154,7 @@ async function useOneNode(version: Checkout, names: string[]) {
   await ask(
     ...[`user revoke-token u ${id}`, 'user revoke u r', 'user remove u'],
     ...['role revoke r --admin', 'role remove r'],
+    'cert secret DIR/raftd.secret',
     'cert init --out DIR/tls --peers n1=127.0.0.1:7400',
     ...[
       'cert node n2 127.0.0.1 --ca-dir DIR/tls --out DIR/n2',

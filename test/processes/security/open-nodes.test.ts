@@ -201,7 +201,7 @@ test('an open cluster of the last release becomes secure while a lock stays held
 }, async (context) => {
   await using network = await createNetwork(context);
   const { own, hosts, ...site } = await makeSite(context, network);
-  await site.startOld(() => '');
+  await site.startOld(() => '--insecure --bootstrap');
   await own.run(`raftctl cert secret raftd.secret
     ${RAFTCTL} role add worker --campaign report --write report
     ${RAFTCTL} user add billing --role worker; ${RAFTCTL} user token billing > token`);
@@ -218,7 +218,7 @@ test('an open cluster of the last release becomes secure while a lock stays held
   expect(anonymous.text).toContain('UNAUTHENTICATED');
 });
 
-test('a cluster of the last release with its own CA upgrades with the same settings', {
+test('a cluster of the last release with its own CA upgrades while a lock stays held', {
   timeout: BUILD_MS,
 }, async (context) => {
   await using network = await createNetwork(context);
@@ -226,12 +226,11 @@ test('a cluster of the last release with its own CA upgrades with the same setti
   await own.run(`raftctl cert init --out tls --peers ${PEERS}; tar -cf tls.tar tls`);
   copy(own, hosts, 'tls.tar');
   for (const host of hosts) await host.run('tar -xf tls.tar');
-  // Without --auth-admin, only the stored state shows that authentication is on.
-  await site.startOld(filesOf);
-  await own.run(`${RAFTCTL} auth enable ${filesOf('admin')}`);
+  await site.startOld((id) => `${filesOf(id)} --auth-admin admin`);
   await site.hold(
     'RAFTD_TLS_CA=tls/ca.crt RAFTD_TLS_CERT=tls/admin.crt RAFTD_TLS_KEY=tls/admin.key',
   );
+  // Without --auth-admin, only the stored state shows that authentication is on.
   await site.restartEach(filesOf);
   expect(await site.expectHeld()).toBe('true');
 });

@@ -13,10 +13,6 @@ async function ask(url: string, sql: string) {
 
 /** The tests of the PostgreSQL suite that cannot pass behind Pgpool, by a part of their names. */
 const SKIPPED = {
-  'shared with the last release': 'earlier guards read from the standby',
-  'workers of an earlier release': 'earlier guards read from the standby',
-  'workers of the last release share': 'earlier guards read from the standby',
-  'what the last release has accepted': 'earlier guards read from the standby',
   "it uses the guard's schema": "Pgpool's own queries fail for a schema name with a quote",
   'a naive guard': 'its read goes to the standby',
   'a TypeORM subscriber can use the manager': 'its read after the commit goes to the standby',

@@ -1,7 +1,6 @@
 // Protections that cannot be safe.
 
 import { describe, expect, test } from 'vitest';
-import { BUILD_MS, buildRelease, LAST_RELEASE } from '../../src/releases.js';
 import { A } from './guard.js';
 import { guardsOf, installersOf, recordWarnings, runAll, type SqlAdapter } from './sql-adapter.js';
 import { attempt } from './sql-protection.js';
@@ -185,25 +184,15 @@ export function testRefusals(sql: SqlAdapter) {
       expect(await outcome(sql.fence().protect(second, 'nightly'))).toBe('INVALID_OPERATION');
     });
 
-  test('what the last release has accepted is refused, until the remedy is applied', {
-    timeout: BUILD_MS,
-  }, async (context) => {
-    const built = await buildRelease(context, LAST_RELEASE);
-    const released = (await built.load(`@raftd/fencing/${sql.dialect}`)).createFence(sql.pool(2));
-    recordWarnings();
+  test('a protected column that gets two spellings is refused, until the remedy is applied', async () => {
+    const addIndex = 'CREATE UNIQUE INDEX one_spelling ON t (id)';
     await createTypes();
-    await run('CREATE TABLE t (id int)', `CREATE TABLE u (id ${LOOSE})`);
-    await released.protect(['t', 'u'], BY_ID);
-    await released.protect('t', 'nightly');
-    const fence = sql.fence();
-    for (const lock of [BY_ID, 'nightly']) {
-      await expect(fence.protect('t', lock)).rejects.toThrow(/^INVALID_OPERATION.*unprotect/);
-    }
-    await expect(fence.protect('u', BY_ID)).rejects.toThrow(SPELLINGS);
-    expect([await addAs('account/1'), await addAs('account/1', 'u')]).toEqual(['ok', 'ok']);
-    await fence.unprotect('t');
-    await run('CREATE UNIQUE INDEX one_spelling ON u (id)');
-    await fence.protect(['t', 'u'], BY_ID);
-    expect(await addAs('nightly')).toBe('refused');
+    await run(`CREATE TABLE t (id ${LOOSE})`, addIndex);
+    await sql.fence().protect('t', BY_ID);
+    await run(`DROP INDEX one_spelling${isMySql ? ' ON t' : ''}`);
+    await expect(sql.fence().protect('t', BY_ID)).rejects.toThrow(SPELLINGS);
+    expect(await addAs('account/1')).toBe('ok');
+    await run(addIndex);
+    await sql.fence().protect('t', BY_ID);
   });
 }

@@ -130,6 +130,15 @@ test.each([
   expect(finding).toMatchObject({ result, detail });
 });
 
+test('during an upgrade, a downgrade means the release before that of the upgraded nodes', () => {
+  const nodes = [9, 10].map((previousRelease, at) => {
+    const status = { featureLevel: 10, featureLevels: { offered: 10, previousRelease } };
+    return examined(`n${at + 1}`, { status });
+  });
+  const finding = diagnose(nodes, 0).find(({ check }) => check === 'downgrade');
+  expect(finding).toMatchObject({ result: 'ok', detail: 'possible: feature level 10' });
+});
+
 test.each([
   ['ready', '--peers', { problems: [{ cause: 'disk_stalled', member: 'n2' }] }],
   ['ready', 'its disk', { problems: [{ cause: 'disk_stalled', member: 'n1' }] }],

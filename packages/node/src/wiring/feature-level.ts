@@ -2,7 +2,7 @@ import { FEATURE_LEVEL } from '@raftd/coordinator';
 import type { RaftdSettings } from '../settings/settings.js';
 
 /** The newest feature level of the previous release, which can open this release's directories. */
-export const PREVIOUS_RELEASE_LEVEL = 9;
+export const PREVIOUS_RELEASE_LEVEL = 10;
 
 /**
  * The feature level that this node announces. A leader raises the cluster's level to the lowest

@@ -47,13 +47,13 @@ export function testReleases(dialect: 'postgres' | 'mysql', newLife: () => Life)
       const warnings = recordWarnings();
       expect(await life.db.run('SELECT id, cents FROM charges')).toEqual([{ id: 1, cents: 500 }]);
       const worker = life.guards.createFence(await life.db.as('worker'));
-      const { token, holder } = fixture.facts;
+      const { token, holder, scripts } = fixture.facts;
       for (const lock of LOCKS)
         expect(await worker.maximum(lock)).toEqual({ token: BigInt(token), holder });
       await life.verify();
 
       // A worker cannot replace the functions, but their owner does.
-      const isOutdated = dialect === 'postgres';
+      const isOutdated = dialect === 'postgres' && scripts.schema !== life.guards.SCHEMA_SQL;
       expect(warnings().includes('RAFTD_FENCE_OUTDATED')).toBe(isOutdated);
       if (isOutdated && isSince(release, '0.5.0')) await worker.protect('charges', LOCKS[0]);
       await life.guards.createFence(await life.db.as()).install();
