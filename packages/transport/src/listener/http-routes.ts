@@ -1,7 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { SUBPROTOCOL } from '@raftd/protocol';
-import { chooseSubprotocol } from '../sockets/versions.js';
 import type { HttpRoute } from './gateway.js';
 
 export function pathOf(request: IncomingMessage): string {
@@ -37,7 +36,7 @@ export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefu
     return { status: 403, text: 'WebSocket connections from browsers are not allowed' };
   }
   const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
-  if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {
+  if (!offered.some((subprotocol) => subprotocol.trim() === SUBPROTOCOL)) {
     return { status: 426, text: `the WebSocket subprotocol ${SUBPROTOCOL} is required` };
   }
   return undefined;

@@ -8,6 +8,7 @@ import {
   type Remote,
   type WireLimits,
   RELEASE,
+  SUBPROTOCOL,
 } from '@raftd/protocol';
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
 import { ClientScheduler } from '../clients/client-scheduler.js';
@@ -36,8 +37,7 @@ import {
 import { TLS_REQUIRED_HEADER } from '../tls/problems.js';
 import { LargeReads } from '../sockets/large-reads.js';
 import { UnfinishedFrames } from '../sockets/unfinished-frames.js';
-import { chooseSubprotocol, RELEASE_HEADER, versionRefusal } from '../sockets/versions.js';
-import { NamedCloseSocket, socketLimits } from '../sockets/web-socket.js';
+import { NamedCloseSocket, socketLimits, RELEASE_HEADER } from '../sockets/web-socket.js';
 import { Admission } from './admission.js';
 import { ConnectionLimits } from './connection-limits.js';
 import { answerHttp, endWith, pathOf, PROBES, upgradeRefusal } from './http-routes.js';
@@ -152,7 +152,7 @@ class NodeListener implements Listener {
       noServer: true,
       clientTracking: false,
       WebSocket: NamedCloseSocket,
-      handleProtocols: (offered) => chooseSubprotocol([...offered]) ?? false,
+      handleProtocols: (offered) => offered.has(SUBPROTOCOL) && SUBPROTOCOL,
     });
     this.#upgrades.on('headers', (headers, request) => {
       headers.push(`${RELEASE_HEADER}: ${RELEASE}`);
@@ -354,8 +354,7 @@ class NodeListener implements Listener {
     });
     const entry: Inbound = { refuse: (error) => inbound.close(error) };
     this.#connections.add(entry);
-    const invalid =
-      versionRefusal(socket.protocol, 'this client') ?? this.#checkCertificate(stream);
+    const invalid = this.#checkCertificate(stream);
     if (invalid !== undefined) inbound.close(invalid);
   }
 
@@ -387,8 +386,6 @@ class NodeListener implements Listener {
       },
     });
     this.#connections.add(inbound);
-    const tooOld = versionRefusal(socket.protocol, `the node at ${stream.remoteAddress}`);
-    if (tooOld !== undefined) inbound.logAndRefuse(tooOld);
   }
 }
 

@@ -1,11 +1,16 @@
 import type { ClientRequest } from 'node:http';
-import { errorBody, type ErrorBody, RELEASE } from '@raftd/protocol';
+import { errorBody, type ErrorBody, RELEASE, SUBPROTOCOL } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from '../peers/resolver.js';
 import { readCertificateSafely } from '../tls/certificate-fields.js';
 import type { TlsDialer } from '../tls/tls-dialer.js';
-import { OFFERED_SUBPROTOCOLS, RELEASE_HEADER } from './versions.js';
+
+/**
+ * The header of every upgrade, and of its response, that holds the sender's release. It lets a
+ * later release refuse this one.
+ */
+export const RELEASE_HEADER = 'raftd-release';
 
 /** Options for the `ws` library's client and server. Its published types lack some of them. */
 interface SocketLimits {
@@ -112,7 +117,7 @@ export function dial(
   // `lookup` is not a `ws` option, but it takes effect because `ws` forwards unknown options to
   // `http.request`.
   const withLookup = { ...options, headers, ...secure, ...(secure && { finishRequest }), lookup };
-  const socket = new NamedCloseSocket(url, [...OFFERED_SUBPROTOCOLS], withLookup);
+  const socket = new NamedCloseSocket(url, [SUBPROTOCOL], withLookup);
   tls?.observe(address, socket);
   return socket;
 }
