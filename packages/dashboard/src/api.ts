@@ -1,6 +1,6 @@
 // In these types, fencing tokens are decimal strings, and fields named `atMs` or `sinceMs` are Unix
 // times in milliseconds. Behind a load balancer, an answer can come from a node of the previous
-// release, so the lists that such a node lacks are optional.
+// release, so a field that this release adds must be optional.
 
 import type { JobHistoryEntry, JobRun, JobState, JobStatus, JobTick } from '@raftd/jobs';
 
@@ -57,7 +57,7 @@ export interface ClusterView {
   readonly failureTolerance: number;
   readonly nodes: readonly NodeRow[];
   /** The messages of the problems that the node reports in `/status`. */
-  readonly problems?: readonly string[];
+  readonly problems: readonly string[];
   readonly elections: Known<number>;
   readonly heldElections: Known<number>;
   readonly leases: Known<number>;
@@ -158,20 +158,20 @@ export interface JobPage extends Page<JobRow> {
 export interface JobDetail extends JobSummary {
   readonly pause: PauseView | undefined;
   /** What to do in the job's state. */
-  readonly steps?: readonly Step[];
+  readonly steps: readonly Step[];
   /** Newest first. */
   readonly history: readonly JobHistoryEntry[];
   /** Newest first. */
   readonly ticks: readonly JobTick[];
   /** The outcomes of `ticks` and of the open ticks. A step is for the latest tick of an outcome. */
-  readonly outcomes?: readonly {
+  readonly outcomes: readonly {
     readonly outcome: JobTick['outcome'];
     readonly step: Step | undefined;
   }[];
   /** The oldest open ticks, in the format of `localTime`. They may precede `ticks`. */
   readonly openTicks: readonly string[];
   /** How to retry and skip the open ticks. */
-  readonly repairSteps?: readonly Step[];
+  readonly repairSteps: readonly Step[];
   readonly requests: readonly {
     readonly id: number;
     readonly action: string;

@@ -48,7 +48,7 @@ function summarize(sources: HealthSources, isComplete: boolean): Summary {
   const nodes = summarizeNodes(cluster);
   const [tone, , text] = nodes;
   if (tone !== 'good') return nodes;
-  if (cluster.data?.problems?.length)
+  if (cluster.data?.problems.length)
     return ['warn', `${cluster.data.node} reports a problem`, text];
   const title = attention(sources);
   if (title !== undefined) return ['warn', title, text];
@@ -99,7 +99,7 @@ export function Health(sources: HealthSources): VNode {
             </a>
           ))}
         </p>
-        {!error && data?.problems?.map((message) => <p key={message}>{message}</p>)}
+        {!error && data?.problems.map((message) => <p key={message}>{message}</p>)}
       </div>
       {data && <FactList of={facts} />}
     </section>

@@ -104,7 +104,7 @@ function classOf(outcome: Outcome, triggered = false): string {
 /** Counts the ticks of each outcome in the calendar, and gives its meaning and its command. */
 function Legend({ job }: { job: JobDetail }): VNode {
   const order = Object.keys(OUTCOMES);
-  const outcomes = (job.outcomes ?? []).toSorted(
+  const outcomes = job.outcomes.toSorted(
     (a, b) => order.indexOf(a.outcome) - order.indexOf(b.outcome),
   );
   return (

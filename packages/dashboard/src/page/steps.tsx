@@ -28,7 +28,7 @@ function Command({ step: { to, command } }: { step: Step }): VNode {
 }
 
 /** Shows shell commands, each with its purpose and a button that copies it. */
-export function Steps({ steps = [] }: { steps: readonly Step[] | undefined }): VNode {
+export function Steps({ steps }: { steps: readonly Step[] }): VNode {
   return (
     <>
       {steps.map((step) => (
