@@ -16,7 +16,6 @@ import {
 import { splitClientPage } from './api-pages.js';
 import { publicEntries, readPackages } from './manifests.js';
 
-const DEPRECATED = /@deprecated .*\*\/\s*(?:type )?(?:\w+ as )?(\w+)/g;
 const CALLED = ReflectionKind.Function | ReflectionKind.Method | ReflectionKind.Accessor;
 /**
  * Matches a "Returns" section that only repeats the signature's return type. Such a section is
@@ -101,7 +100,7 @@ async function generate(): Promise<ReadonlyMap<string, string>> {
     logLevel: 'Error',
   };
   const app = await Application.bootstrapWithPlugins({ ...options, ...MARKDOWN });
-  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => removeInternals(project, files));
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => removeInternals(project));
   const project = await app.convert();
   if (project === undefined) throw new Error('TypeDoc could not read the declarations');
   for (const module of project.children ?? []) {
@@ -145,17 +144,11 @@ function requireDescriptions(project: ProjectReflection): void {
   throw new Error(`these need a doc comment:\n${names.join('\n')}`);
 }
 
-/** Removes deprecated aliases, and constructors that only raftd calls. */
-function removeInternals(project: ProjectReflection, files: readonly string[]): void {
-  const text = files.map((file) => readFileSync(file, 'utf8')).join('\n');
-  const deprecated = [...text.matchAll(DEPRECATED)].map(([, name]) => name);
-  for (const reflection of Object.values(project.reflections)) {
-    const { name, parent } = reflection;
-    const isAlias = deprecated.includes(name) && parent?.kindOf(ReflectionKind.Module);
-    const isInternal =
-      reflection.kindOf(ReflectionKind.Constructor) && !parent?.name.endsWith('Error');
-    if (isAlias || isInternal) project.removeReflection(reflection);
-  }
+/** Removes the constructors that only raftd calls. */
+function removeInternals(project: ProjectReflection): void {
+  for (const reflection of Object.values(project.reflections))
+    if (reflection.kindOf(ReflectionKind.Constructor) && !reflection.parent?.name.endsWith('Error'))
+      project.removeReflection(reflection);
 }
 
 /**
