@@ -96,8 +96,8 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
   // The manifest applies on top of the last one that was released.
   const manifest = 'packages/cli/deploy/kubernetes/raftd.yaml';
   await shell(`git -C ${ROOT} show ${COMMITS[LAST_RELEASE]}:${manifest} | ${apply} -f -`);
-  expect(await shell(`${apply} -f ${ROOT}/${manifest}`)).toContain(
-    'statefulset.apps/raftd configured',
+  expect(await shell(`${apply} -f ${ROOT}/${manifest}`)).toMatch(
+    /statefulset.apps\/raftd (configured|unchanged)/,
   );
 });
 

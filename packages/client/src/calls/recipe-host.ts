@@ -16,7 +16,7 @@ import type { Members } from '../operators/members.js';
 import type { ClusterStatus } from '../operators/status.js';
 import type { ClientPorts } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
-import { warnIfOperatorNeeded } from '../warnings/operator-needed.js';
+import { warnIfNoSpace } from '../warnings/no-space.js';
 import type { OutageWarning } from '../warnings/outage.js';
 
 /** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */
@@ -61,7 +61,7 @@ export async function retryTransient<T>({ ports }: RecipeHost, call: () => Promi
       return await call();
     } catch (error) {
       if (!isTransient(error)) throw error;
-      warnIfOperatorNeeded(ports.clock, error);
+      warnIfNoSpace(ports.clock, error);
       ports.log.warn({ event: 'request_retry', err: error }, 'a request failed; retrying');
     }
     await pause(ports.timers, RETRY_MS * (0.5 + ports.random()), []);

@@ -4,8 +4,7 @@
 import type { CampaignId } from '@raftd/protocol';
 import type { SubmitOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { isUnsupported } from '../base/error-classes.js';
-import { LeaseLostError } from '../base/errors.js';
+import { LeaseLostError, RaftdError } from '../base/errors.js';
 import { LeasePart } from '../leases/lease-part.js';
 import { type CandidacyName, withdraw } from '../leases/lease-commands.js';
 import { acquire, type AcquireCommand, type AcquireOptions } from './claim-in-one-command.js';
@@ -43,7 +42,7 @@ export class LockSet {
     }));
     const whole = await acquire(core, { ...command, type: 'acquire-all', others }, options).catch(
       (error: unknown) => {
-        if (!isUnsupported(error)) throw error;
+        if (!(error instanceof RaftdError) || error.code !== 'FEATURE_UNAVAILABLE') throw error;
         core.lockSetsFromMs = core.ports.clock.monotonicMs() + UNSUPPORTED_FOR_MS;
       },
     );

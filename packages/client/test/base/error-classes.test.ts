@@ -25,7 +25,7 @@ test.each([
   ['LEADERSHIP_LOST', 'stuck', ['mayCampaignLater', 'isStuck']],
   ['CAMPAIGN_WITHDRAWN', '', ['mayCampaignLater', 'isGone']],
   ['MEMBER_EXISTS', '', ['mayCampaignLater', 'mayJoinLater']],
-  ['UNKNOWN_REQUEST', '', ['isUnsupported']],
+  ['UNKNOWN_REQUEST', '', []],
   ['PERMISSION_DENIED', '', []],
   ['INVALID_ARGUMENT', '', []],
   ['WRONG_CLUSTER', '', []],

@@ -82,20 +82,17 @@ it('one lock is released alone, and the others stay taken until the body ends', 
   expect([holders(), cluster.state.leases.size]).toEqual([[0, 0, 0], 0]);
 });
 
-it.each(['FEATURE_UNAVAILABLE', 'UNKNOWN_REQUEST'])(
-  'after %s, locks are taken one by one for a while',
-  async (code) => {
-    const { world, cluster, client, sentBy, answer } = await start();
-    const run = () => client.locks([...'ab']).run(() => undefined);
-    const oneByOne = ['acquire', 'acquire', 'release', 'release'];
-    answer('acquire-all', () => error(code));
-    expect(await sentBy(run)).toEqual(['acquire-all', ...oneByOne]);
-    cluster.node(1).script = (_, usual) => usual();
-    expect(await sentBy(run)).toEqual(oneByOne);
-    await world.advance(30_000);
-    expect(await sentBy(run)).toEqual(['acquire-all', 'release']);
-  },
-);
+it('below feature level 10, locks are taken one by one for a while', async () => {
+  const { world, cluster, client, sentBy, answer } = await start();
+  const run = () => client.locks([...'ab']).run(() => undefined);
+  const oneByOne = ['acquire', 'acquire', 'release', 'release'];
+  answer('acquire-all', () => error('FEATURE_UNAVAILABLE'));
+  expect(await sentBy(run)).toEqual(['acquire-all', ...oneByOne]);
+  cluster.node(1).script = (_, usual) => usual();
+  expect(await sentBy(run)).toEqual(oneByOne);
+  await world.advance(30_000);
+  expect(await sentBy(run)).toEqual(['acquire-all', 'release']);
+});
 
 it('a dropped reply leaves nothing behind, and the call goes on', async () => {
   const { cluster, client, finish, answer } = await start();

@@ -165,7 +165,7 @@ export function withinRangeLimit(ranges: readonly Range[]): readonly Range[] {
 
 /**
  * Encodes each range as its gap after the previous one, its length, and its outcome or the number
- * of its open ticks. A fourth item names an open outcome that release 1.2.0 takes for `failed`.
+ * of its open ticks. A fourth item names an open outcome other than `failed`.
  */
 export function encodeRanges(ranges: readonly Range[]): unknown {
   return ranges.map(({ fromMs, toMs, ending, open }, at) => [
