@@ -49,7 +49,7 @@ jobs:
       # These are too slow for npm test, but should run on every system too.
       - run: >-
           npm test -- suites/fencing/files client/test/calls/lease-throttle client/test/calls/write-queue
-          testing/test/several-locks testing/test/jobs/dates
+          client/test/locks/several-locks client/test/jobs/dates
 
   audit:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

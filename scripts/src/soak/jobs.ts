@@ -80,7 +80,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   disturbances: {
     description: 'workers make progress under blocks, outages and slow replies that never end',
-    args: [TEST, 'packages/testing/test/disturbances.isolated.test.ts'],
+    args: [TEST, 'packages/client/test/work/disturbances.isolated.test.ts'],
     environment: { RAFTD_DISTURBANCES: '2000' },
   },
   names: {

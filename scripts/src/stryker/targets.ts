@@ -8,7 +8,6 @@ const ONLY_ASSERTIONS = /\/(assert|invariants)\.ts$/;
 const OTHER_TESTS: Readonly<Record<string, readonly string[]>> = {
   raft: ['test/suites/raft-traces.test.ts'],
   storage: ['test/suites/storage-contract.test.ts'],
-  client: ['packages/testing/test'],
 };
 
 function git(root: string, ...args: string[]): string {
