@@ -3,7 +3,7 @@
 // of all old holders and below those of the new ones, so only the old holders are refused.
 
 import { isRefusal } from './fence-error.js';
-import type { Grant } from './grant.js';
+import { type Grant, QuietGrant } from './grant.js';
 import type { Maximum } from './rule.js';
 import type { CountChange } from './grant-view.js';
 
@@ -14,25 +14,9 @@ interface Store {
   raise(grant: Grant): Promise<void> | void;
 }
 
-/**
- * A token that a guard stores for a change of the shard count, not for a caller's write. The
- * guard's options, counters and `onRefused` do not apply to it.
- */
-export class CountChangeGrant implements Grant {
-  readonly lock: string;
-  readonly token: bigint;
-  readonly holder: string;
-
-  constructor(lock: string, { token, holder }: Maximum) {
-    this.lock = lock;
-    this.token = token;
-    this.holder = holder;
-  }
-}
-
 /** The tokens to store, in order. The change's own lock is last, so it marks the change as done. */
 export function grantsOf(change: CountChange): Grant[] {
-  return [...change.shards, change.lock].map((lock) => new CountChangeGrant(lock, change));
+  return [...change.shards, change.lock].map((lock) => new QuietGrant({ ...change, lock }));
 }
 
 /** Whether no token is stored, or the stored token is lower than `token`. */

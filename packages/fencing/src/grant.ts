@@ -18,6 +18,20 @@ export interface Grant {
   readonly holder: string;
 }
 
+/**
+ * A token that a guard stores for its own purposes, not for a caller's write. The guard's options,
+ * counters and `onRefused` do not apply to it.
+ */
+export class QuietGrant implements Grant {
+  readonly lock: string;
+  readonly token: bigint;
+  readonly holder: string;
+
+  constructor({ lock, token, holder }: Grant) {
+    [this.lock, this.token, this.holder] = [lock, token, holder];
+  }
+}
+
 /** The maximum length of a lock name or a holder, in UTF-16 code units. */
 export const MAX_NAME_LENGTH = 1024;
 /** The largest token that raftd issues. A JavaScript `number` represents it exactly. */

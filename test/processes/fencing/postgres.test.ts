@@ -24,7 +24,7 @@ import { open } from '../../suites/fencing/library-setup.js';
 import { reasonToSkip, startBehindPgpool } from '../../suites/fencing/pgpool.js';
 import { testPostgresAccess } from '../../suites/fencing/postgres-access.js';
 import { testPostgresCommits } from '../../suites/fencing/postgres-commits.js';
-import { testFirstWrite } from '../../suites/fencing/postgres-first-write.js';
+import { testPostgresRaise } from '../../suites/fencing/postgres-raise.js';
 import { testPostgresInstall } from '../../suites/fencing/postgres-install.js';
 import { testPostgresTakeover } from '../../suites/fencing/postgres-takeover.js';
 import { testSqlContract } from '../../suites/fencing/sql-contract.js';
@@ -105,7 +105,7 @@ describe('takeovers', () => testPostgresTakeover(adapter));
 describe('access', () => testPostgresAccess(adapter));
 describe('unsafe installations', () => testPostgresInstall(adapter));
 describe('commits', () => testPostgresCommits(adapter));
-describe("a body's first write", () => testFirstWrite(adapter));
+describe('the raise of PostgreSQL', () => testPostgresRaise(adapter));
 
 test.each([1, 2, 100])(
   'a write with %i new locks takes the round trips of a plain transaction',

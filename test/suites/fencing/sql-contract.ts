@@ -18,6 +18,8 @@ import { testLibraries } from './sql-libraries.js';
 import { testOtherLanguages } from './sql-other-languages.js';
 import { testProtection } from './sql-protection.js';
 import { testRaiseFirst } from './sql-raise-first.js';
+import { testSharedRaises } from './sql-shared-raises.js';
+import { testUnraised } from './sql-unraised.js';
 import { testResultHooks } from './sql-results.js';
 import { testTakeover } from './sql-takeover.js';
 import { outcome, testStoreContract } from './store-contract.js';
@@ -84,6 +86,8 @@ export function testSqlContract(sql: SqlAdapter) {
   describe('families of locks', () => testFamilies(sql));
   describe('grants in transactions', () => testGrants(sql));
   describe('the raise before a body', () => testRaiseFirst(sql));
+  describe('a holder that was not raised', () => testUnraised(sql));
+  describe('many raises at once', () => testSharedRaises(sql));
   describe('the life of a database', () => testLife(sql.dialect));
   describe('libraries', () => testLibraries(sql));
   describe('additions of applications', () => testAdditions(sql));

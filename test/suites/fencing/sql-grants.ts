@@ -18,9 +18,9 @@ export function testGrants(sql: SqlAdapter) {
     test.each(['READ COMMITTED', 'SERIALIZABLE'])(
       `${kind}: check and precheck at %s`,
       async (level) => {
-        const { old, current, name } = await replaced(kind);
+        const { old, current } = await replaced(kind);
         const [fence, db] = [sql.fence(), await sql.connect()];
-        await fence.protect('log', { prefix: name });
+        await fence.install();
         await db.query(sql.setDefaultIsolation(level));
         await fence.precheck(tokensOf(old));
         expect(await checked(fence, current, db)).toBe('ok');

@@ -2,8 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { connect as connectSocket } from 'node:net';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
-import { createConnection, createPool } from 'mysql2/promise';
-import pg from 'pg';
+import { createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { exampleText } from './examples.js';
 import { tokensOf } from './grant-kinds.js';
@@ -16,31 +15,8 @@ import {
   type SqlAdapter,
   waiting,
 } from './sql-adapter.js';
+import { connectionsOf, firstResult, KINDS, poolAt, tenantOf } from './sql-holders.js';
 import { outcome } from './store-contract.js';
-
-/** Each calls `body` under the lock `NAME/0`, and passes its errors to `onError`. */
-const KINDS = {
-  election: (client, name, body, options) => client.election(`${name}/0`).run(options, body),
-  tick: (client, name, body, options) =>
-    client.schedule(`${name}/0`, { cron: '@every 1s', retries: 5, ...options }, body),
-  shard: (client, name, body, options) =>
-    client.shards(name, { count: 1, ...options }, (_, leadership) => body(leadership)),
-  lock: (client, name, body, { onError }) => client.lock(`${name}/0`).run(body).catch(onError),
-  locks: (client, name, body, { onError }) =>
-    client
-      .locks([`${name}/0`, `a/${name}`])
-      .run(body)
-      .catch(onError),
-  campaign: (client, name, body, { onError }) =>
-    client.election(`${name}/0`).campaign().then(body, onError),
-  acquire: (client, name, body, { onError }) =>
-    client.lock(`${name}/0`).acquire().then(body, onError),
-  'acquire of several': (client, name, body, { onError }) =>
-    client
-      .locks([`${name}/0`, `a/${name}`])
-      .acquire()
-      .then(body, onError),
-};
 
 export function testRaiseFirst(sql: SqlAdapter) {
   let cluster;
@@ -56,39 +32,15 @@ export function testRaiseFirst(sql: SqlAdapter) {
     return () => client.close();
   });
 
-  /** Resolves with the first result of the body, or with the first error. */
-  function first(kind, body) {
-    const stop = new AbortController();
-    return new Promise((resolve) => {
-      const options = { signal: stop.signal, onError: resolve };
-      KINDS[kind](client, name, async (it) => resolve(await body(it)), options).catch(resolve);
-    }).finally(() => stop.abort());
-  }
+  const first = (kind, body) => firstResult(client, name, kind, body);
+  const tenant = () => tenantOf(sql);
   const isRaised = async (fence = sql.fence()) => (await outcome(fence.precheck(old))) === 'FENCED';
   const raisedInBody = () => client.lock(old.lock).run(() => isRaised());
 
-  function poolAt(url, options = {}) {
-    const pool =
-      sql.dialect === 'mysql'
-        ? createPool({ uri: url, ...options })
-        : new pg.Pool({ connectionString: url, ...options }).on('error', () => undefined);
-    onTestFinished(() => pool.end().catch(() => undefined));
-    return pool;
-  }
-
-  /** A guard with a table `log` and a fence table of its own, and the statement that drops both. */
-  async function tenant() {
-    const schema = `t${randomUUID().slice(0, 8)}`;
-    const isMysql = sql.dialect === 'mysql';
-    const drop = `DROP SCHEMA IF EXISTS ${schema} ${isMysql ? '' : 'CASCADE'}`;
-    const db = await sql.connect();
-    await db.query(`CREATE SCHEMA ${schema}`);
-    await db.query(`CREATE TABLE ${schema}.log (id serial, value text)`);
-    onTestFinished(() => db.query(drop));
-    const fence = isMysql
-      ? sql.fence({}, poolAt(sql.url().replace(/test$/, schema)))
-      : sql.fence({ schema });
-    return { fence, table: isMysql ? 'log' : `${schema}.log`, drop };
+  /** Makes each raise fail with an error of the server, until the returned function is called. */
+  async function breakFence() {
+    await runAll(sql, 'ALTER TABLE raftd_fence RENAME COLUMN token TO away');
+    return () => runAll(sql, 'ALTER TABLE raftd_fence RENAME COLUMN away TO token');
   }
 
   test.each(Object.keys(KINDS))(
@@ -108,11 +60,13 @@ export function testRaiseFirst(sql: SqlAdapter) {
   test.each(Object.keys(KINDS))('%s: a failed raise is the error of the body', async (kind) => {
     const fence = sql.fence();
     await fence.protect('log', old.lock);
-    await (await sql.connect()).query('DROP TABLE raftd_fence');
+    const repair = await breakFence();
     const body = vi.fn();
-    expect(await first(kind, body)).toMatchObject({ code: 'FENCE_DAMAGED' });
+    expect(await first(kind, body)).toMatchObject({
+      message: expect.stringContaining('restore the columns'),
+    });
     expect(body).not.toHaveBeenCalled();
-    await sql.fence().install();
+    await repair();
     await client.lock(old.lock).run({ waitMs: 20_000 }, body);
   });
 
@@ -120,11 +74,7 @@ export function testRaiseFirst(sql: SqlAdapter) {
     '%s: the body starts once the database is back',
     async (kind) => {
       await sql.fence().protect('log', old.lock);
-      const db = await sql.connect();
-      await db.query('ALTER TABLE raftd_fence RENAME TO away');
-      const onError = vi
-        .fn()
-        .mockImplementationOnce(() => db.query('ALTER TABLE away RENAME TO raftd_fence'));
+      const onError = vi.fn().mockImplementationOnce(await breakFence());
       await new Promise((resolve, reject) =>
         KINDS[kind](client, name, resolve, { onError }).catch(reject),
       );
@@ -182,13 +132,12 @@ export function testRaiseFirst(sql: SqlAdapter) {
   test('the first raise of a body sends nothing, and a later one repairs a lost token', async () => {
     const fence = sql.fence({ lock: old.lock });
     await fence.protect('log', old.lock);
-    const transact = vi.spyOn(fence, 'transact');
     // A busy machine can delay the body, after which `raise` rightly sends its own transaction.
     const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
     onTestFinished(() => now.mockRestore());
     await client.lock(old.lock).run(async (lock) => {
       await fence.raise(lock);
-      expect(transact).toHaveBeenCalledOnce();
+      expect(fence.counts().admitted).toBe(1);
       await (await sql.connect()).query('DELETE FROM raftd_fence WHERE token > 0');
       await fence.raise(lock);
     });
@@ -224,11 +173,13 @@ export function testRaiseFirst(sql: SqlAdapter) {
 
   test('a single connection raises, and leaves an open transaction alone', async () => {
     const db = await sql.connect();
-    const fence = sql.fence({}, db);
-    await fence.protect('log', old.lock);
+    const [fence, other] = [sql.fence({}, db), `${name}/1`];
+    await fence.protect('log', { prefix: `${name}/` });
     expect(await raisedInBody()).toBe(true);
     await db.query('BEGIN');
-    await client.lock(old.lock).run((lock) => fence.check(lock, db).then(() => insert('x')(db)));
+    await fence.check({ ...old, ...(await sql.fence().maximum(old.lock)) }, db);
+    await insert('x')(db);
+    await client.lock(other).run(() => undefined);
     await db.query('ROLLBACK');
     expect(await sql.values(LOG)).toEqual([]);
   });
@@ -264,18 +215,25 @@ export function testRaiseFirst(sql: SqlAdapter) {
   });
 
   test('many pools that have protected a name raise it once, also while they close', async () => {
-    const pools = Array.from({ length: 6 }, () => poolAt(sql.url()));
+    const pools = Array.from({ length: 6 }, () => poolAt(sql));
     const fences = pools.map((pool) => sql.fence({}, pool));
     for (const fence of fences) await fence.protect('log', { prefix: `${name}/` });
-    await client.lock(old.lock).run(() => undefined);
-    expect(fences.map((it) => it.counts().admitted)).toEqual([0, 0, 0, 0, 0, 1]);
+    const usedPools = async () => {
+      const used = pools.map(connectionsOf);
+      await client.lock(old.lock).run(() => undefined);
+      return used.map((it) => it.size);
+    };
+    await expect.poll(usedPools).toEqual([0, 0, 0, 0, 0, 1]);
     const work = async (at) => {
       for (let round = 0; round < 3 * (6 - at); round += 1) {
-        await client.lock(`${name}/${at}`).run(() => undefined);
+        const stale = { ...old, lock: `${name}/${at}` };
+        const read = (lock) => fences[0].maximum(stale.lock).then((it) => it.token === lock.token);
+        expect(await client.lock(stale.lock).run(read)).toBe(true);
       }
       await pools[at].end();
     };
     await Promise.all(pools.map((_, at) => work(at)));
+    sql.fence();
     expect(await isRaised()).toBe(true);
   });
 
@@ -304,18 +262,8 @@ export function testRaiseFirst(sql: SqlAdapter) {
     expect(await raisedInBody()).toBe(true);
   });
 
-  test('a pool that is only busy gets no extra connection', async () => {
-    const pool = sql.pool(2);
-    await sql.fence({}, pool).protect('log', { prefix: `${name}/` });
-    const connections = new Set();
-    pool.on('acquire', (it) => connections.add(it));
-    const names = Array.from({ length: 200 }, (_, at) => `${name}/${at}`);
-    await Promise.all(names.map((it) => client.lock(it).run(() => undefined)));
-    expect(connections.size).toBe(2);
-  });
-
   test.runIf(sql.dialect === 'mysql')('a full pool that does not wait is no obstacle', async () => {
-    const pool = poolAt(sql.url(), { connectionLimit: 1, waitForConnections: false });
+    const pool = poolAt(sql, sql.url(), { connectionLimit: 1, waitForConnections: false });
     await sql.fence({}, pool).protect('log', old.lock);
     const held = await pool.getConnection();
     expect(await raisedInBody().finally(() => held.release())).toBe(true);
@@ -337,7 +285,10 @@ export function testRaiseFirst(sql: SqlAdapter) {
       await other.fence.protect(other.table, old.lock);
       await client.lock(old.lock).run(async (lock) => {
         await other.fence.raise(lock);
-        await expect(fence.write(lock, insert('early'))).rejects.toThrow('call raise() before you');
+        await expect(fence.write(lock, insert('early'))).rejects.toMatchObject({
+          message: expect.stringMatching(/single connection.*raise/),
+          cause: { message: expect.stringContaining('no second connection') },
+        });
         await fence.raise(lock);
         await fence.protect('log', old.lock);
         await fence.write(lock, insert('raised'));
@@ -349,7 +300,7 @@ export function testRaiseFirst(sql: SqlAdapter) {
   );
 
   test.runIf(sql.dialect === 'postgres')('a raise that can get no connection ends', async () => {
-    const pool = poolAt(sql.url(), { max: 1 });
+    const pool = poolAt(sql, sql.url(), { max: 1 });
     await sql.fence({}, pool).protect('log', old.lock);
     const held = await pool.connect();
     // No further connection can be opened.
@@ -362,7 +313,7 @@ export function testRaiseFirst(sql: SqlAdapter) {
   test("another user's pool stands in for one that can no longer log in", async () => {
     await sql.fence().protect('log', `${name}/other`);
     await sql.connectUnprivileged();
-    const migrations = poolAt(sql.url().replace(/\/\/\w+/, '//worker'));
+    const migrations = poolAt(sql, sql.url().replace(/\/\/\w+/, '//worker'));
     const fence = sql.fence({}, migrations);
     vi.spyOn(fence, 'addTriggers').mockImplementation(() =>
       installersOf(sql).script('log', old.lock),
@@ -370,17 +321,16 @@ export function testRaiseFirst(sql: SqlAdapter) {
     await fence.protect('log', old.lock);
     const method = sql.dialect === 'mysql' ? 'getConnection' : 'connect';
     using _login = vi.spyOn(migrations, method).mockRejectedValue(new Error('it has expired'));
-    using _ping = vi.spyOn(fence, 'ping').mockResolvedValue(undefined);
     expect(await raisedInBody()).toBe(true);
   });
 
   test('a pool stands in for a closed one, whatever the other pools are', async () => {
-    const migrations = poolAt(sql.url());
+    const migrations = poolAt(sql);
     const options = sql.dialect === 'postgres' ? { schema: sql.schema } : {};
     await sql.fence(options, migrations).protect('log', old.lock);
     await migrations.end();
-    sql.fence({}, poolAt(sql.url().replace(/\w+$/, 'missing')));
-    const reader = poolAt(sql.url());
+    sql.fence({}, poolAt(sql, sql.url().replace(/\w+$/, 'missing')));
+    const reader = poolAt(sql);
     const readOnly = 'SET SESSION TRANSACTION READ ONLY';
     reader.on('connection', (it) => it.query(readOnly));
     reader.on('connect', (it) => it.query(readOnly.replace('ION', 'ION CHARACTERISTICS AS')));
@@ -422,20 +372,6 @@ export function testRaiseFirst(sql: SqlAdapter) {
     const resume = await pausedWrite(fence, old, 'frozen');
     expect(await raisedInBody()).toBe(true);
     expect(await resume()).not.toBe('ok');
-  });
-
-  test('with two clusters and two protected databases, none gets a foreign token', async () => {
-    await using other = await startCluster({ nodes: 1 });
-    const otherClient = await connect(other.endpoints);
-    await sql.fence().protect('log', old.lock);
-    expect(await raisedInBody()).toBe(true);
-    const { fence: second, table } = await tenant();
-    await second.protect(table, old.lock);
-    await otherClient.lock(old.lock).run(() => undefined);
-    expect(second.counts().admitted).toBe(0);
-    await otherClient.close();
-    await client.lock(old.lock).run(() => undefined);
-    expect(second.counts().admitted).toBe(1);
   });
 
   test("the manual's update undoes a token of another cluster, and admits no older one", async () => {

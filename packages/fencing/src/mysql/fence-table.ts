@@ -95,6 +95,15 @@ export function lockExclusive(grant: GrantSql): string {
 }
 
 /**
+ * Returns a statement that fails if a transaction has locked one of the tokens. It keeps no lock,
+ * and so does nothing without autocommit.
+ */
+export function failIfLocked(grants: readonly Grant[]): string {
+  return `SELECT COUNT(*) FROM raftd_fence FORCE INDEX (PRIMARY)
+    WHERE @@autocommit AND id IN (${grants.map(({ lock }) => idOf(lock))}) FOR UPDATE NOWAIT`;
+}
+
+/**
  * Returns the statement that takes a shared lock on the stored token. Unlike a locking read, it
  * gives the transaction an id in MariaDB, by which a successor can find it.
  */

@@ -1,6 +1,7 @@
 // Reads which tables are protected, and whether they still have their triggers.
 
 import { hasCode, tableDropped } from '../sql/errors.js';
+import { FAMILIES } from '../sql/families.js';
 import type { SqlSession } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
 import { withoutJsonPrefix } from '../sql/results.js';
@@ -35,12 +36,30 @@ export async function inspectTables(
         AND CAST(table_name AS BINARY) = ${hex(table)}`);
     if (exists !== undefined) lost.push(table);
   }
-  return { expected, lost, coversUser: found.includes('/1"') };
+  return { expected, lost, protects: found.includes('/'), coversUser: found.includes('/1"') };
 }
 
 /** Reads the names in a lock's list without a lock. In a transaction, that fixes the snapshot. */
 export async function readRecorded(session: SqlSession, name: string): Promise<string[]> {
   return namesIn(await readList(session, name, ''));
+}
+
+/** Reads which of these locks, and which families, have a table in their list. */
+export async function readProtected(
+  session: SqlSession,
+  locks: readonly string[],
+): Promise<string[]> {
+  const withLists = async (names: readonly string[]): Promise<string[]> => {
+    const tests = names.map(
+      (it) => `EXISTS (SELECT 1 FROM raftd_fence
+        WHERE id = ${metadataRowIdOf(it)} AND LOCATE('/', holder))`,
+    );
+    const found = withoutJsonPrefix(await session(`SELECT CONCAT(${["'#'", ...tests]}) AS found`));
+    return names.filter((_, at) => found[at] === '1');
+  };
+  const listed = await withLists([FAMILIES, ...locks]);
+  if (listed[0] !== FAMILIES) return listed;
+  return [...listed.slice(1), ...(await withLists(await readRecorded(session, FAMILIES)))];
 }
 
 async function readList(session: SqlSession, lock: string, locking: string): Promise<string> {

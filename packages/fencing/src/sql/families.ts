@@ -37,13 +37,10 @@ export function familyOf(name: string): LockFamily | undefined {
   }
 }
 
-/** The stored names of a lock, or of all families with its prefix. `families` lists the latter. */
-export async function storedNames(
-  lock: string | LockFamily,
-  families: () => Promise<readonly string[]>,
-): Promise<string[]> {
-  if (typeof lock === 'string') return [lock];
-  return (await families()).filter((name) => familyOf(name)?.prefix === lock.prefix);
+/** Returns the test whether a lock is among `names`, or is in one of the families among them. */
+export function coverageOf(names: readonly string[]): (lock: string) => boolean {
+  const [locks, prefixes] = [new Set(names), names.flatMap((it) => familyOf(it)?.prefix ?? [])];
+  return (lock) => locks.has(lock) || prefixes.some((it) => lock.startsWith(it));
 }
 
 /** Validates a family that a user gave. Throws a `TypeError` if it is invalid. */

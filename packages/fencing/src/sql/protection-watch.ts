@@ -11,6 +11,8 @@ export interface Inspection {
   readonly expected: readonly string[];
   /** The expected tables that exist without their triggers. */
   readonly lost: readonly string[];
+  /** Whether some table has its triggers, for any user. */
+  readonly protects: boolean;
   /** Whether some table refuses this session's user without a token. */
   readonly coversUser: boolean;
 }
@@ -54,6 +56,7 @@ export class ProtectionWatch {
   readonly #allowUnprotected: boolean;
   /** The earliest `performance.now()` at which `listFamilies` reads the database again. */
   #listDueAtMs = 0;
+  #hasListed = false;
 
   constructor(allowUnprotected: boolean) {
     this.#allowUnprotected = allowUnprotected;
@@ -82,6 +85,12 @@ export class ProtectionWatch {
     return !this.#watched.has(lock) && this.#familiesOf(lock).length === 0;
   }
 
+  /** False if the last inspection and the last list of families show nothing for the lock. */
+  mayProtect(lock: string): boolean {
+    const hasTables = this.#watched.get(lock)?.expected.length !== 0;
+    return hasTables || !this.#hasListed || this.#familiesOf(lock).length > 0;
+  }
+
   /** Records that a lock protects no table. For `write`, that counts as an inspection. */
   noteNoTables(lock: string): void {
     this.#entryOf(lock).dueAtMs.write = performance.now() + INSPECT_EVERY_MS;
@@ -92,6 +101,7 @@ export class ProtectionWatch {
     if (performance.now() < this.#listDueAtMs) return;
     this.#listDueAtMs = performance.now() + INSPECT_EVERY_MS;
     this.noteFamilies(await read());
+    this.#hasListed = true;
   }
 
   /**
@@ -112,8 +122,16 @@ export class ProtectionWatch {
   /** Whether one of the locks protects a table for the user of a `check`. */
   async coversAny(grants: readonly Grant[], inspector: Inspector): Promise<boolean> {
     this.noteFamilies(await inspector.readFamilies());
-    for (const grant of grants) if (await this.#inspect(grant, 'check', inspector)) return true;
+    for (const grant of grants) {
+      if ((await this.#inspect(grant, 'check', inspector)).some((it) => it.coversUser)) return true;
+    }
     return false;
+  }
+
+  /** Whether the lock, or one of its families, protects a table now. */
+  async protects(grant: Grant, inspector: Inspector): Promise<boolean> {
+    this.noteFamilies(await inspector.readFamilies());
+    return (await this.#inspect(grant, 'write', inspector)).some((it) => it.protects);
   }
 
   /** Whether it is time to inspect the lock's tables again. */
@@ -132,25 +150,25 @@ export class ProtectionWatch {
     return deciding.map((name) => this.#entryOf(name).dueAtMs);
   }
 
-  /** Returns whether the lock, or one of its families, protects a table for this user. */
-  async #inspect(grant: Grant, caller: Caller, { inspect }: Inspector): Promise<boolean> {
+  /** Inspects the lock's families and the lock. */
+  async #inspect(grant: Grant, caller: Caller, { inspect }: Inspector): Promise<Inspection[]> {
     const times = this.#dueTimesOf(grant.lock);
     for (const dueAtMs of times) dueAtMs[caller] = performance.now() + INSPECT_EVERY_MS;
-    let isCovered = false;
+    const inspections = [];
     try {
       for (const name of [...this.#familiesOf(grant.lock), grant.lock]) {
         const watched = this.#entryOf(name);
-        const { expected, lost, coversUser } = await inspect(name, watched.expected);
-        watched.expected = expected;
-        if (caller === 'check') watched.coversCheck = coversUser;
-        if (lost.length > 0) throw triggerLost(grant, lost);
-        isCovered ||= coversUser;
+        const found = await inspect(name, watched.expected);
+        watched.expected = found.expected;
+        if (caller === 'check') watched.coversCheck = found.coversUser;
+        if (found.lost.length > 0) throw triggerLost(grant, found.lost);
+        inspections.push(found);
       }
     } catch (error) {
       for (const dueAtMs of times) dueAtMs.write = dueAtMs.check = 0;
       throw error;
     }
-    return isCovered;
+    return inspections;
   }
 
   #familiesOf(lock: string): string[] {

@@ -1,190 +1,160 @@
-// Stores a new holder's token before its body starts, in each database that this process has
-// protected for its name. The client finds `raiseFirst` under a global symbol.
+// Stores a new holder's token before its body starts, if this process has protected its name in
+// any database. Each pool stores it only if its own database says that the name protects a table.
+// Safety does not depend on this file: a guard refuses the writes of a holder that it has missed.
 
+import { isRefusal } from '../fence-error.js';
 import { type GrantSource, partsOf, readGrant } from '../grant-source.js';
-import { viewOf } from '../grant-view.js';
-import { FenceError, isRefusal } from '../fence-error.js';
+import { type GrantView, viewOf } from '../grant-view.js';
 import { waitAtMost } from '../takeover.js';
 import { hasCode } from './errors.js';
 import type { LockFamily } from './families.js';
-import {
-  openPools,
-  openStores,
-  prefer,
-  type Protected,
-  protectionsOf,
-  tablesOf,
-} from './protected-names.js';
-import type { Store } from './store.js';
+import { type Database, Raiser, type RaisingGuard } from './raiser.js';
 
-/** A guard and a client can be of different releases, so this key must not change. */
+type RaiseFirst = (holder: GrantSource) => Promise<unknown> | undefined;
+
+/** The client calls this. It can be of another release, so the key must not change. */
 const RAISE_FIRST = Symbol.for('raftd.raise-first');
-/** A raise that takes this long probably waits for an old holder. */
-const HELP_AFTER_MS = 250;
-/** How long a failed raise waits for other pools, which may be of other databases. */
-const OTHERS_WAIT_MS = 2_000;
-const NO_SUCH_DATABASE = ['3D000', '1049'];
+/** All copies of this module in a process share the registry. A new layout needs a new key. */
+const REGISTRY = Symbol.for('raftd.raisers');
+/** A raise that takes longer may wait for a transaction that only another pool's user can end. */
+const HELP_AFTER_MS = 1_000;
+/** The errors of `pg` and `mysql2` for a pool or connection that can never be used again. */
+const CLOSED = {
+  pool: /pool after calling end|Pool is closed/,
+  connection: /is not queryable|connection is in closed state/,
+};
+/** The fence or database is gone, a single connection is in use, or the user may not write. */
+const UNUSABLE = 'FENCE_DAMAGED 3D000 1049 INVALID_OPERATION 42501 1044 1142'.split(' ');
 
-/** Resolves with false if the store cannot be used now. */
-type Raise = (store: Store) => Promise<boolean>;
-
-/** Makes the clients of this process call `raiseFirst`. */
-export function enableRaiseFirst(): void {
-  (globalThis as { [RAISE_FIRST]?: typeof raiseFirst })[RAISE_FIRST] ??= raiseFirst;
+class Registry {
+  /** A pool keeps its raisers alive, even if the program has dropped their guards. */
+  readonly byDb = new WeakMap<object, Map<string, Raiser>>();
+  /** The newest come first. */
+  open: WeakRef<Raiser>[] = [];
+  readonly locks = new Set<string>();
+  readonly prefixes = new Set<string>();
+  readonly raised = new WeakSet<GrantView>();
 }
 
-/** Whether a guard that has protected `lock` raises the tokens of this holder. */
-export function isCovered(holder: GrantSource, lock: string | LockFamily): boolean {
-  const covers = (name: string): boolean =>
-    typeof lock === 'string' ? name === lock : name.startsWith(lock.prefix);
-  return exclusiveNames(holder).some(covers);
+const globals = globalThis as { [RAISE_FIRST]?: RaiseFirst; [REGISTRY]?: Registry };
+const registry = (globals[REGISTRY] ??= new Registry());
+
+/** The holders whose tokens this process has raised, in any database. */
+export const raisedHolders: WeakSet<GrantView> = registry.raised;
+
+/** Returns the raiser of `db`, and creates it for its first guard. */
+export function raiserOf(db: Database, guard: RaisingGuard): Raiser {
+  const { identity, kind, schema = '' } = db;
+  const ofDb = registry.byDb.get(identity) ?? new Map<string, Raiser>();
+  const earlier = ofDb.get(schema);
+  if (earlier !== undefined) return earlier;
+  const raiser = new Raiser(db, guard, registry.locks);
+  registry.byDb.set(identity, ofDb.set(schema, raiser));
+  // A single connection joins in `noteProtection`.
+  if (kind === 'pool') registry.open = [raiser, ...openRaisers()].map((it) => new WeakRef(it));
+  return raiser;
 }
 
-function exclusiveNames(holder: GrantSource): string[] {
-  const parts = partsOf(holder).filter((part) => viewOf(part)?.isShared !== true);
-  return parts.flatMap((part) => readGrant(part)?.lock ?? []);
+/** Call this after `unprotect`, or after `protect` with the `added` name. */
+export async function noteProtection(raiser: Raiser, added?: string | LockFamily): Promise<void> {
+  const earlier = globals[RAISE_FIRST];
+  if (added !== undefined && registry.locks.size + registry.prefixes.size === 0) {
+    // An earlier function serves the guards of a copy with another layout.
+    const both: RaiseFirst = (it) => Promise.all([earlier?.(it), raiseFirst(it)]);
+    globals[RAISE_FIRST] = earlier === undefined ? raiseFirst : both;
+  }
+  const state = (): string => [registry.locks.size, registry.prefixes.size, raiser.names].join();
+  const before = state();
+  if (typeof added === 'string') registry.locks.add(added);
+  else if (added !== undefined) registry.prefixes.add(added.prefix);
+  await raiser.read();
+  if (state() === before) return;
+  const others = openRaisers().filter((it) => it !== raiser);
+  if (raiser.kind === 'connection')
+    registry.open = [raiser, ...others].map((it) => new WeakRef(it));
+  raiser.role = undefined;
+  // Any of them may be of the same database.
+  for (const it of others) it.forget();
+}
+
+/** The holder's exclusive locks that this process has protected. */
+export function protectedLocksOf(holder: GrantSource): string[] {
+  const parts = partsOf(holder).filter((part) => viewOf(part)?.isShared === false);
+  // With several clusters, nothing says which database belongs to which. A token of the wrong
+  // cluster could lock a database's own workers out.
+  const locks = parts.flatMap((part) => readGrant(part)?.lock ?? []).filter(isProtected);
+  return locks.length > 0 && viewOf(parts[0])?.usesOtherCluster() === false ? locks : [];
+}
+
+export function isProtected(lock: string): boolean {
+  return registry.locks.has(lock) || registry.prefixes.values().some((it) => lock.startsWith(it));
+}
+
+/** Drops the raisers that are closed or collected. The others may now have to store the tokens. */
+function openRaisers(): Raiser[] {
+  const open = registry.open.flatMap((it) => it.deref() ?? []).filter((it) => !isClosed(it));
+  if (open.length === registry.open.length) return open;
+  for (const it of open) it.role = undefined;
+  registry.open = open.map((it) => new WeakRef(it));
+  return open;
+}
+
+export function isClosed({ kind, failure }: Raiser): boolean {
+  return kind !== 'borrowed' && failure instanceof Error && CLOSED[kind].test(failure.message);
 }
 
 function raiseFirst(holder: GrantSource): Promise<void> | undefined {
-  const found = protectionsOf(exclusiveNames(holder));
-  if (found.length === 0) return undefined;
-  // With several clusters, nothing says which database belongs to which. A token of the wrong
-  // cluster could lock a database's own workers out.
-  const isAmbiguous = (): boolean => viewOf(partsOf(holder)[0])?.usesOtherCluster?.() === true;
-  const databases = found.filter((it) => openStores(it).length > 0).length || found.length;
-  if (databases > 1 && isAmbiguous()) return undefined;
-  const raises = found.map((it) => raiseIn(it, holder, isAmbiguous));
-  // Reject only after all have settled, so that no transaction outlasts the holder.
-  return Promise.allSettled(raises).then(async () => void (await Promise.all(raises)));
+  const locks = protectedLocksOf(holder);
+  return locks.length === 0 ? undefined : raiseInAll(holder, locks);
 }
 
-async function raiseIn(
-  protection: Protected,
-  holder: GrantSource,
-  isAmbiguous: () => boolean,
-): Promise<void> {
-  protection.isDropped = false;
-  const raise: Raise = (store) =>
-    raiseWithHelp(store, protection, holder).catch(async (error: unknown) => {
-      if (isRefusal(error) || hasCode(error, 'FENCE_BUSY')) throw error;
-      if (await store.access.anyExists(tablesOf(protection)).catch(() => true)) throw error;
-      // Without the tables, there is nothing that the holder could read too early.
-      return (protection.isDropped = true);
-    });
-  const pools = (): Store[] => openPools(protection.dialect);
-  for (const store of openStores(protection)) {
+/**
+ * Several pools may reach one database. So a pool's first raise comes after those of the others,
+ * and if it finds the token stored, the pool is used again only when another fails or is slow.
+ */
+async function raiseInAll(holder: GrantSource, locks: readonly string[]): Promise<void> {
+  const isNew = !raisedHolders.has(viewOf(partsOf(holder)[0]) as GrantView);
+  const rank = (it: Raiser): number => (it.hasHooks() ? 2 : Number(it.kind !== 'pool'));
+  const raisers = openRaisers().sort((a, b) => rank(a) - rank(b));
+  await Promise.all(raisers.filter((it) => it.role !== 'reserve').map((it) => it.ask()));
+  const [rose, errors] = [new Map<Raiser, boolean>(), [] as unknown[]];
+  const started: Promise<void>[] = [];
+  const raise = async (raiser: Raiser, asking: Promise<void>): Promise<void> => {
     try {
-      if (await raise(store)) return;
+      await asking;
+      if (!locks.some(raiser.covers)) return;
+      rose.set(raiser, await raiser.guard.raise(holder));
+      raiser.failure = undefined;
     } catch (error) {
-      if (error instanceof FenceError) throw error;
-      // The login for migrations may have expired, or may allow only few connections.
-      const others = pools().filter((it) => it !== store && it.place?.user !== store.place?.user);
-      if (await raiseOnServer(protection, others, raise, [], OTHERS_WAIT_MS)) return;
-      throw error;
+      raiser.failure = error;
+      // The body may be about to repair the fence, or may not use this guard at all.
+      if (!isClosed(raiser) && !hasCode(error, ...UNUSABLE)) errors.push(error);
     }
-  }
-  await raiseThroughOthers(protection, pools(), raise, isAmbiguous);
-}
-
-function isOnServer({ place }: Store, protection: Protected): boolean {
-  return place?.database === protection.place.database && place.server === protection.place.server;
-}
-
-/**
- * The store's user, such as the owner of the tables, may not be allowed to end a worker's
- * transaction. So while the store waits, a pool of each other user raises the token too.
- */
-async function raiseWithHelp(
-  store: Store,
-  protection: Protected,
-  holder: GrantSource,
-): Promise<boolean> {
-  const helping = new Map<string | undefined, Promise<boolean>>();
-  let isWaiting = true;
-  const help = async (pool: Store): Promise<void> => {
-    await pool.locate();
-    const user = pool.place?.user;
-    if (user === store.place?.user || !isOnServer(pool, protection)) return;
-    // An earlier pool of this user may turn out to be closed.
-    const earlier = helping.get(user) ?? Promise.resolve(false);
-    const raising = earlier.then((isDone) => isDone || !isWaiting || pool.raise(holder));
-    helping.set(user, raising);
-    await raising;
   };
-  const askForHelp = (): Promise<unknown> => Promise.allSettled(openPools(store.dialect).map(help));
-  const timer = setTimeout(() => void askForHelp(), HELP_AFTER_MS);
-  try {
-    return await store.raise(holder);
-  } catch (error) {
-    if (hasCode(error, 'FENCE_BUSY')) await waitAtMost(HELP_AFTER_MS, askForHelp());
-    if (!hasCode(error, 'FENCE_BUSY') || helping.size === 0) throw error;
-    await Promise.allSettled(helping.values());
-    return await store.raise(holder);
-  } finally {
-    isWaiting = false;
-    clearTimeout(timer);
-    await Promise.allSettled(helping.values());
-  }
-}
-
-/**
- * Uses the pools of other guards, after the program has closed its pool for migrations. Some may be
- * for another database that is down, or for a user that only reads, so one success is enough.
- */
-async function raiseThroughOthers(
-  protection: Protected,
-  pools: readonly Store[],
-  raise: Raise,
-  isAmbiguous: () => boolean,
-): Promise<void> {
-  const errors: unknown[] = [];
-  if (await raiseOnServer(protection, pools, raise, errors)) return;
-  // After a restart or a failover of the server, only the names are left to go by.
-  const { database } = protection.place;
-  const similar = pools.filter((it) => it.isOpen && it.place?.database === database);
-  const moved = similar.some((it) => isOnServer(it, protection)) ? [] : similar;
-  if (moved.length > 1 && isAmbiguous()) return;
-  const results = await Promise.all(moved.map((it) => succeeds(raise(it), errors)));
-  const [first] = moved.filter((_, at) => results[at]);
-  if (first?.place === undefined && errors.length > 0) throw errors[0];
-  if (first?.place === undefined || errors.length > 0) return;
-  if (moved.some((it) => it.place?.server !== first.place?.server)) return;
-  protection.place = first.place;
-  prefer(protection, first);
-}
-
-/**
- * Tries the pools of the fence table's server until one succeeds, which then comes first. It takes
- * them as they answer, because a pool for another database may never do so.
- */
-async function raiseOnServer(
-  protection: Protected,
-  pools: readonly Store[],
-  raise: Raise,
-  errors: unknown[],
-  waitMs?: number,
-): Promise<boolean> {
-  const locate = async (pool: Store): Promise<Store> => {
-    await pool.locate().catch((it: unknown) => hasCode(it, ...NO_SUCH_DATABASE) || errors.push(it));
-    return pool;
+  const start = (some: readonly Raiser[]): Promise<unknown> => {
+    const raising = some.map((it) => raise(it, it.ask()));
+    started.push(...raising);
+    const all = Promise.all(raising);
+    return raisers.length > 1 ? waitAtMost(HELP_AFTER_MS, all) : all;
   };
-  const locating = new Map(pools.map((pool) => [pool, locate(pool)]));
-  while (locating.size > 0) {
-    const next = Promise.race(locating.values());
-    const pool = await (waitMs === undefined ? next : waitAtMost(waitMs, next));
-    if (pool === undefined) break;
-    locating.delete(pool);
-    if (!isOnServer(pool, protection) || !(await succeeds(raise(pool), errors))) continue;
-    prefer(protection, pool);
-    return true;
+  const needed = raisers.filter((it) => it.role !== 'reserve' && locks.some(it.covers));
+  const reserves = raisers.filter((it) => it.role === 'reserve');
+  const [known, untried] = [needed.filter((it) => it.role), needed.filter((it) => !it.role)];
+  await start(known);
+  for (const it of untried) await start([it]);
+  if (needed.length === 0 || needed.some((it) => !rose.has(it))) {
+    for (const it of reserves) await start([it]);
   }
-  return false;
-}
-
-/** The error of a raise says more than that of a pool that may be unrelated, so it comes first. */
-function succeeds(raising: Promise<boolean>, errors: unknown[]): Promise<boolean> {
-  return raising.catch((error: unknown) => {
-    errors.unshift(error);
-    return false;
-  });
+  // Wait for all, so that no transaction outlasts the holder.
+  await Promise.all(started);
+  if (rose.size === 0 && !needed.some((it) => hasCode(it.failure, 'FENCE_DAMAGED'))) {
+    const silent = raisers.filter((it) => it.names === undefined && !isClosed(it));
+    await Promise.all(silent.map((it) => raise(it, it.read())));
+  }
+  for (const [raiser, hasRisen] of isNew ? rose : []) {
+    if (!raiser.hasHooks()) raiser.role = hasRisen ? 'stores' : 'reserve';
+  }
+  // If one guard has the token, the body may need no other.
+  const fatal = rose.size === 0 ? errors : errors.filter(isRefusal);
+  if (fatal.length > 0) throw fatal[0];
 }

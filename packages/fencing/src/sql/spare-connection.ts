@@ -2,9 +2,7 @@
 // hold all connections of the pool, so the guard opens one of its own if the pool has none.
 
 import type { EventEmitter } from 'node:events';
-import { clearInterval, clearTimeout, setInterval, setTimeout } from 'node:timers';
-import { FenceError, type FenceErrorDetails } from '../fence-error.js';
-import { BUSY_FACTOR, parseTakeoverAfterMs } from '../takeover.js';
+import { clearTimeout, setTimeout } from 'node:timers';
 
 interface Closable {
   end(): Promise<void>;
@@ -50,30 +48,23 @@ export function forwardEvents(own: EventEmitter, pool: EventEmitter): void {
  * Provides a second connection, from the application's pool or from a pool that the guard opens.
  */
 export class SpareConnection<P extends Closable, C extends Queryable> {
+  /** Why the guard's own connection could not be opened. */
+  ownError: unknown;
   readonly #pool: P;
   readonly #driver: PoolDriver<P, C>;
-  /** The interval at which `run` checks whether its call is making progress. */
-  readonly #progressIntervalMs: number;
   /** A second pool with the settings of the application's pool, opened when needed. */
   #own: Promise<P> | undefined;
   #ownConnection: C | undefined;
   /** The number of calls that are using `#own`. */
   #ownPoolUsers = 0;
-  /** Why the guard's own connection could not be opened. */
-  #ownError: unknown;
   #closeTimer: NodeJS.Timeout | undefined;
-  /** The number of calls of `run` whose `begin` the server has answered. */
-  #callsBegun = 0;
-  /** The number of those calls whose work has ended. */
-  #callsFinished = 0;
   /** The number of connections that the application's pool has provided, and has got back. */
   #served = 0;
   #returned = 0;
 
-  constructor(pool: P, driver: PoolDriver<P, C>, takeoverAfterMs: number) {
+  constructor(pool: P, driver: PoolDriver<P, C>) {
     this.#pool = pool;
     this.#driver = driver;
-    this.#progressIntervalMs = Math.max(takeoverAfterMs, parseTakeoverAfterMs({}));
   }
 
   /** Calls `use` once, with a connection of the pool or the guard's own, whichever comes first. */
@@ -84,13 +75,9 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   /**
    * Like `borrow`, but opens a connection only if the pool is full and makes no progress. Every new
    * holder comes here, and the database may allow no more connections than the pools have.
-   * `fromPool` replaces the driver's `withConnection` for the application's pool.
    */
-  borrowPatiently<T>(
-    use: (connection: C) => Promise<T>,
-    fromPool?: PoolDriver<P, C>['withConnection'],
-  ): Promise<T> {
-    return this.#borrow(use, 'patiently', fromPool);
+  borrowPatiently<T>(use: (connection: C) => Promise<T>): Promise<T> {
+    return this.#borrow(use, 'patiently');
   }
 
   /** Calls `use` with the guard's own connection. */
@@ -107,11 +94,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
    * connection gets the work, and the other is given back unused. A full pool can be configured to
    * refuse callers, and the guard's own pool may then still be asked.
    */
-  #borrow<T>(
-    use: (connection: C) => Promise<T>,
-    how: 'borrow' | 'patiently' | 'run',
-    fromPool = this.#driver.withConnection,
-  ): Promise<T> {
+  #borrow<T>(use: (connection: C) => Promise<T>, how: 'borrow' | 'patiently'): Promise<T> {
     return new Promise((resolve, reject) => {
       /** The pool that has provided a connection first. */
       let firstPool: P | undefined;
@@ -126,8 +109,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
         }, afterMs);
       };
       const askPool = async (pool: P): Promise<void> => {
-        const withConnection = pool === this.#pool ? fromPool : this.#driver.withConnection;
-        const using = withConnection(pool, async (connection) => {
+        const using = this.#driver.withConnection(pool, async (connection) => {
           clearTimeout(askOwnTimer);
           if (pool === this.#pool) this.#served += 1;
           else this.#ownConnection = connection;
@@ -145,7 +127,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
       const isFull = this.#driver.isFullAt(this.#pool, () => {
         askPool(this.#pool).catch(async (refusal: unknown) => {
           clearTimeout(askOwnTimer);
-          if (how === 'run' || FULL.test(String(refusal))) await askOwnPool();
+          if (ownRequest !== undefined || FULL.test(String(refusal))) await askOwnPool();
           // This has no effect if the guard's own pool has provided the connection.
           reject(refusal);
         });
@@ -155,59 +137,17 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
     });
   }
 
-  /**
-   * Like `borrow`, but rejects with FENCE_BUSY after a time limit. The work then continues in the
-   * background. A full connection pooler accepts connections but runs no statement, so a connection
-   * counts as obtained only once the server has answered `begin`.
-   */
-  async run<T>(
-    grant: FenceErrorDetails | undefined,
-    begin: (connection: C) => Promise<unknown>,
-    work: (connection: C) => Promise<T>,
-  ): Promise<T> {
-    let progressTimer: NodeJS.Timeout | undefined;
-    let hasBegun = false;
-    let intervalsWithoutProgress = 0;
-    let finishedAtLastInterval = this.#callsFinished;
-    return await new Promise<T>((resolve, reject) => {
-      progressTimer = setInterval(() => {
-        // While other calls finish, a call that has not begun only waits for its turn.
-        const isQueueMoving = !hasBegun && this.#callsFinished > finishedAtLastInterval;
-        intervalsWithoutProgress = isQueueMoving ? 0 : intervalsWithoutProgress + 1;
-        const hasNoCallRun = finishedAtLastInterval === this.#callsBegun;
-        // Wait for two intervals, because a single one may be a pause of the process.
-        if (hasNoCallRun && intervalsWithoutProgress > 1)
-          reject(noConnection(grant, this.#ownError));
-        if (intervalsWithoutProgress > BUSY_FACTOR)
-          reject(busy('was blocked on its second connection', grant));
-        finishedAtLastInterval = this.#callsFinished;
-      }, this.#progressIntervalMs);
-      this.#borrow(async (connection) => {
-        progressTimer?.refresh();
-        await begin(connection);
-        hasBegun = true;
-        intervalsWithoutProgress = 0;
-        this.#callsBegun += 1;
-        return await work(connection).finally(() => (this.#callsFinished += 1));
-      }, 'run').then(resolve, reject);
-    }).finally(() => {
-      clearInterval(progressTimer);
-      // A connection that arrives later must not start the timer again.
-      progressTimer = undefined;
-    });
-  }
-
   /** Resolves with the error, if there is one. */
   async #withOwnConnection(use: (pool: P) => Promise<void>): Promise<unknown> {
     clearTimeout(this.#closeTimer);
     this.#ownPoolUsers += 1;
     const own = (this.#own ??= this.#driver.openLike(this.#pool));
-    this.#ownError = await own.then(use).catch((error: unknown) => error);
+    this.ownError = await own.then(use).catch((error: unknown) => error);
     this.#ownPoolUsers -= 1;
     if (this.#ownPoolUsers === 0) {
       this.#closeTimer = setTimeout(() => void this.#close(own).catch(ignore), CLOSE_AFTER_MS);
     }
-    return this.#ownError;
+    return this.ownError;
   }
 
   async #close(own: Promise<P>): Promise<void> {
@@ -217,14 +157,4 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
     await connection?.query('SELECT 1').catch(ignore);
     await (await own).end();
   }
-}
-
-function noConnection(grant: FenceErrorDetails | undefined, cause: unknown): FenceError {
-  const reason = cause instanceof Error ? cause.message : 'a pooler may be full';
-  return busy(`got no second connection to the database (${reason})`, { ...grant, cause });
-}
-
-function busy(problem: string, details: FenceErrorDetails | undefined): FenceError {
-  const message = `check() ${problem}: call raise() before you begin the transaction`;
-  return new FenceError('FENCE_BUSY', message, details);
 }

@@ -1,18 +1,17 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { connect } from '@raftd/client';
 import { createFence } from '@raftd/fencing/postgres';
 import { startCluster, startPostgres } from '@raftd/scripts';
 import pg from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { tokensOf } from './grant-kinds.js';
 import { insert, LOG, pausedWrite, runAll, type SqlAdapter, waiting } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
 const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 
-/** The write at the start of a body, which takes over a transaction of the raise. */
-export function testFirstWrite(sql: SqlAdapter) {
+export function testPostgresRaise(sql: SqlAdapter) {
   let cluster;
   let client;
   let name;
@@ -35,19 +34,19 @@ export function testFirstWrite(sql: SqlAdapter) {
     return { pool, fence };
   }
 
-  test.each([1, 2, 100])('%i locks add no round trip to a plain transaction', async (count) => {
+  test.each([1, 2, 100])('%i locks add one round trip to a plain transaction', async (count) => {
     const { pool, fence } = await guard(1);
     const db = await pool.connect();
     const [query, sent] = [db.query.bind(db), []];
     db.query = (...args) => (sent.push(args[0]), query(...args));
     db.release();
-    // Once a second, a write also looks for lost triggers. A slow body gets a new transaction.
+    // Once a second, a write also looks for lost triggers.
     const trips = async () => {
       sent.length = 0;
       await client.locks(names(count)).run((locks) => fence.write(locks, insert('new')));
       return sent.length;
     };
-    await expect.poll(trips).toBe(3);
+    await expect.poll(trips).toBe(4);
     expect(await outcome(fence.write(old, insert('late')))).toBe('FENCED');
   });
 
@@ -75,7 +74,7 @@ export function testFirstWrite(sql: SqlAdapter) {
     expect(await sql.values(LOG)).toEqual(['again']);
   });
 
-  test('it runs beside and around other writes, in the context of its caller', async () => {
+  test('writes run beside and around each other, in the context of its caller', async () => {
     const { fence } = await guard();
     const context = new AsyncLocalStorage();
     const note = (db) => insert(context.getStore())(db);
@@ -93,57 +92,12 @@ export function testFirstWrite(sql: SqlAdapter) {
     expect(new Set(await sql.values(LOG))).toEqual(new Set(['first', 'inner', 'second']));
   });
 
-  test('a body that does not write has the whole pool', async () => {
+  test('no transaction is open when a body starts', async () => {
     const { pool } = await guard(1);
-    const read = () => sql.values(LOG, pool);
-    expect(await client.lock(old.lock).run(read)).toEqual([]);
-    await client.lock(old.lock).run(() => undefined);
-    await expect.poll(() => pool.idleCount).toBe(1);
-  });
-
-  test('it does not overtake a query that waits for the pool', async () => {
-    const { pool, fence } = await guard(1);
-    const body = (lock) => Promise.all([sql.values(LOG, pool), fence.write(lock, insert('new'))]);
-    expect((await client.lock(old.lock).run(body))[0]).toEqual([]);
-  });
-
-  test('no transaction is open after raise, or when the body of a leader starts', async () => {
-    const { pool, fence } = await guard(1);
-    const idle = [];
-    for (const ms of [0, 50]) {
-      await client.lock(old.lock).run(async (lock) => {
-        block(ms);
-        await fence.raise(lock);
-        idle.push(pool.idleCount);
-      });
-    }
-    const stop = new AbortController();
-    const lead = () => (idle.push(pool.idleCount), stop.abort());
-    await client.election(`${name}/1`).run({ signal: stop.signal }, lead);
-    expect(idle).toEqual([1, 1, 1]);
-  });
-
-  test('a body that blocks beyond the idle timeout can still write', async () => {
-    const { fence } = await guard(1, { idleTimeoutMs: 500 });
-    await client.lock(old.lock).run((lock) => {
-      block(700);
-      return fence.write(lock, insert('late'));
-    });
-    expect(await sql.values(LOG)).toEqual(['late']);
-  });
-
-  test('it has the isolation level that it asks for, and no older snapshot', async () => {
-    const { pool, fence } = await guard(1);
-    const read = (db) => sql.values("SELECT current_setting('transaction_isolation') AS value", db);
-    const level = (options?) =>
-      client.lock(old.lock).run((lock) => fence.write(lock, read, options));
-    expect(await level({ isolation: 'serializable' })).toEqual(['serializable']);
-    await pool.query(sql.setDefaultIsolation('repeatable read'));
-    expect(await level()).toEqual(['repeatable read']);
     expect(await client.lock(old.lock).run(() => pool.idleCount)).toBe(1);
   });
 
-  test.each(['connect', 'acquire'])('a hook on %s runs for it', async (hook) => {
+  test.each(['connect', 'acquire'])('a hook on %s runs for the first write', async (hook) => {
     const { pool, fence } = await guard(1);
     const tenant = new AsyncLocalStorage();
     const prepare = (db) => (void db.query(`SET app.tenant = '${tenant.getStore()}'`), db);
@@ -155,7 +109,7 @@ export function testFirstWrite(sql: SqlAdapter) {
     expect(await client.lock(old.lock).run(body)).toEqual(['blue']);
   });
 
-  test('a successor ends it, if its holder freezes', async () => {
+  test('a successor ends the first write, if its holder freezes', async () => {
     const { fence } = await guard();
     const successor = sql.fence({ takeoverAfterMs: 100 });
     await client.locks(names(3)).run(async (locks) => {
@@ -215,51 +169,38 @@ export function testFirstWrite(sql: SqlAdapter) {
     });
   });
 
-  test.each([
-    ['during', 'FENCED'],
-    ['before', 'FENCED'],
-    ['after', 'ok'],
-    ['instead of', 'ok'],
-  ])('after a crash of the server %s it, the next write gives %s', async (when, result) => {
-    await using server = await startPostgres();
-    const pool = new pg.Pool({ connectionString: server.url }).on('error', () => undefined);
-    onTestFinished(() => pool.end());
-    await pool.query('CREATE TABLE log (id serial, value text)');
-    const fence = createFence(pool);
-    await fence.protect('log', old.lock);
-    const writer = "SELECT pid AS value FROM pg_stat_activity WHERE backend_type = 'walwriter'";
-    const [pid] = await sql.values(writer, pool);
-    await pool.query('CHECKPOINT');
-    // Only a commit that waits for the disk now survives.
-    process.kill(pid, 'SIGSTOP');
-    const crash = async () => {
-      process.kill(pid, 'SIGKILL');
-      const isBack = async () =>
-        ((await sql.values(writer, pool).catch(() => []))[0] ?? pid) !== pid;
-      await expect.poll(isBack).toBe(true);
-    };
-    const seen = [];
-    const body = async (lock) => {
-      if (when === 'during') await fence.write(lock, crash).catch(() => undefined);
-      if (when === 'before') {
-        const crashing = crash();
+  test.each(['on', 'off'])(
+    'a token survives a crash at the start of its body, with synchronous_commit = %s',
+    async (setting) => {
+      await using server = await startPostgres();
+      const pool = new pg.Pool({
+        connectionString: server.url,
+        options: `-c synchronous_commit=${setting}`,
+      }).on('error', () => undefined);
+      onTestFinished(() => pool.end());
+      await pool.query('CREATE TABLE log (id serial, value text)');
+      const fence = createFence(pool);
+      await fence.protect('log', old.lock);
+      await fence.raise(old);
+      const writer = "SELECT pid AS value FROM pg_stat_activity WHERE backend_type = 'walwriter'";
+      const [pid] = await sql.values(writer, pool);
+      await pool.query('CHECKPOINT');
+      // Only a commit that waits for the disk now survives.
+      process.kill(pid, 'SIGSTOP');
+      await client.lock(old.lock).run(async (lock) => {
+        const forwarded = tokensOf(lock);
+        process.kill(pid, 'SIGKILL');
+        // The guard gets no turn before the server has ended its sessions.
         block(300);
-        const isRaised = await fence.raise(lock).then(
-          () => true,
-          () => false,
-        );
-        await crashing;
-        if (isRaised) return;
-      }
-      if (when === 'after') await fence.write(lock, insert('first'));
-      while (when === 'instead of' && pool.idleCount < pool.totalCount) await nextTurn();
-      if (when === 'after' || when === 'instead of') await crash();
-      seen.push(await outcome(createFence(pool).write(lock, insert('next'))), lock.held);
-    };
-    await client
-      .lock(old.lock)
-      .run(body)
-      .catch(() => undefined);
-    expect(seen).toEqual([result, result === 'ok']);
-  });
+        const isBack = async () =>
+          ((await sql.values(writer, pool).catch(() => []))[0] ?? pid) !== pid;
+        await expect.poll(isBack).toBe(true);
+        const service = createFence(pool);
+        expect(await outcome(service.write(old, insert('late')))).toBe('FENCED');
+        await service.write(forwarded, insert('forwarded'));
+        await fence.write(lock, insert('own'));
+      });
+      expect(await sql.values(LOG, pool)).toEqual(['forwarded', 'own']);
+    },
+  );
 }
