@@ -1,18 +1,38 @@
-// What a table's triggers need for families of locks.
+// The SQL for a family of locks, which is all locks whose names start with a prefix. Without a
+// column, each of them may write any row. With the prefix `account/` and the column `id`, the row
+// with the id 7 needs the lock `account/7`.
+//
+// `protect` replaces each installed trigger whose text differs from its own by more than the amount
+// of white space. If that text changes, two releases keep replacing each other's triggers.
 
 import { type LockFamily, nameOf } from '../sql/families.js';
 import { hexDigits, quoteName } from './fence-table.js';
 
 export type TriggerEvent = 'INSERT' | 'UPDATE' | 'DELETE';
 
-/** Parts of a trigger's body. */
+/**
+ * The parts that `tableTriggerBody` puts into a trigger, which runs for each written row:
+ *
+ *     DECLARE accepted INT DEFAULT 0; <declarations>
+ *     for each lock that the transaction has checked, until accepted: <accept>
+ *     IF accepted = 0 THEN <refuse> END IF;
+ *
+ * They must have no comments, backslashes or character set introducers, which the server rewrites.
+ */
 interface FamilyTest {
   readonly declarations: string;
-  /** Runs for each checked lock, until it sets `accepted`. */
   readonly accept: string;
-  /** Raises the TOKEN_REQUIRED error. */
   readonly refuse: string;
 }
+
+/**
+ * `checked_name` is the name of the loop's lock, or NULL if its token is no longer the stored one.
+ * `has_old` and `has_new` say whether the loop has met the row's lock before and after the write.
+ */
+const DECLARATIONS = `
+  DECLARE checked_name BLOB;
+  DECLARE has_old, has_new INT DEFAULT 0;
+  DECLARE refusal TEXT CHARACTER SET utf8mb4;`;
 
 /**
  * Matches the rows of `information_schema.columns` for columns that can be part of a lock's name:
@@ -23,19 +43,21 @@ export const IS_NAME_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint',
     AND NOT LOCATE('zerofill', column_type)`;
 
 /**
- * The SQL condition that a column can hold one id in two spellings: it ignores case, accents or
- * trailing spaces, which CHAR does not store, and is not unique. An index of a prefix does not
- * count, because equal values such as `ß` and `ss` can differ in length. `isTable` is the condition
- * for `table_name`.
+ * The SQL condition that two rows can spell one id differently, such as `Ada` and `ada`, and so
+ * have different locks. `isTable` is the condition for `table_name`.
  */
 export function hasTwoSpellings(isTable: string, column: string): string {
-  const where = `WHERE table_schema = DATABASE() AND ${isTable}`;
+  const ofTable = `WHERE table_schema = DATABASE() AND ${isTable}`;
   const isColumn = `HEX(LOWER(column_name)) = '${hexDigits(column)}'`;
-  return `EXISTS (SELECT 1 FROM information_schema.columns ${where}
+  // Other collations ignore case, accents or trailing spaces. CHAR stores no trailing spaces.
+  const exactCollations = "IF(data_type = 'char', '_bin$', '(nopad|0900)_bin$')";
+  // An index of a prefix does not count: equal values such as `ß` and `ss` differ in length.
+  const isOfWholeColumn = `COUNT(*) = 1 AND MAX(${isColumn} AND sub_part IS NULL)`;
+  return `EXISTS (SELECT 1 FROM information_schema.columns ${ofTable}
     AND ${isColumn} AND data_type <> 'uuid'
-    AND collation_name NOT REGEXP IF(data_type = 'char', '_bin$', '(nopad|0900)_bin$'))
-  AND NOT EXISTS (SELECT 1 FROM information_schema.statistics ${where} AND non_unique = 0
-    GROUP BY index_name HAVING COUNT(*) = 1 AND MAX(${isColumn} AND sub_part IS NULL))`;
+    AND collation_name NOT REGEXP ${exactCollations})
+  AND NOT EXISTS (SELECT 1 FROM information_schema.statistics ${ofTable} AND non_unique = 0
+    GROUP BY index_name HAVING ${isOfWholeColumn})`;
 }
 
 /** For each server, a collation that compares bytes. */
@@ -59,8 +81,9 @@ export function storedNameOf(lock: string | LockFamily): string {
 }
 
 /**
- * Builds the trigger's SQL for families of locks. `isListed` is the condition that matches the
- * table's single locks. `stored` is the FROM clause that finds a checked token if it is current.
+ * Builds the parts for a table's families, of which at most one has a column, or returns undefined
+ * if it has none. `isListed` is the condition that the loop's lock is one of the table's single
+ * locks. `stored` is a FROM clause with that lock's row of `raftd_fence`, if its token is current.
  */
 export function familyTest(
   families: readonly LockFamily[],
@@ -68,52 +91,47 @@ export function familyTest(
   isListed: string,
   stored: string,
 ): FamilyTest | undefined {
-  const first = families.find(({ column }) => column !== undefined) ?? families[0];
-  if (first === undefined) return undefined;
-  const declarations = `
-  DECLARE checked_name BLOB;
-  DECLARE has_old, has_new INT DEFAULT 0;
-  DECLARE refusal TEXT CHARACTER SET utf8mb4;`;
-  const read = `SELECT MAX(lock_name) INTO checked_name FROM ${stored};`;
-  const matches = [isListed, ...families.map(hasPrefix)].join(' OR ');
-  const acceptAll = `SET accepted = checked_name IS NOT NULL AND (${matches});`;
-  const { prefix, column } = first;
+  const family = families.find(({ column }) => column !== undefined) ?? families[0];
+  if (family === undefined) return undefined;
+  const readName = `SELECT MAX(lock_name) INTO checked_name FROM ${stored};`;
+  const protectsTable = [isListed, ...families.map(isInFamily)].join(' OR ');
+  const acceptAnyRow = `SET accepted = checked_name IS NOT NULL AND (${protectsTable});`;
+  const { prefix, column } = family;
   if (column === undefined) {
-    return {
-      declarations,
-      accept: `${read}\n        ${acceptAll}`,
-      refuse: refuse(bytes(`${prefix}*`)),
-    };
+    const accept = `${readName}\n        ${acceptAnyRow}`;
+    return { declarations: DECLARATIONS, accept, refuse: refuseFor(bytes(`${prefix}*`)) };
   }
-  const lockOf = (row: string): string =>
+  const lockOf = (row: 'OLD' | 'NEW'): string =>
     `CONCAT(${bytes(prefix)}, CAST(CONVERT(${row}.${quoteName(column)} USING utf8mb4) AS BINARY))`;
-  const before = lockOf(event === 'INSERT' ? 'NEW' : 'OLD');
-  const after = lockOf(event === 'DELETE' ? 'OLD' : 'NEW');
-  // A lock with this prefix may write only its own rows, even if another entry matches it.
-  const accept = `${read}
-        IF ${hasPrefix(first)} THEN
-          SET has_old = has_old OR checked_name <=> ${before};
-          SET has_new = has_new OR checked_name <=> ${after};
+  // An update that changes the column needs two locks. An insert or delete has only one row.
+  const oldLock = lockOf(event === 'INSERT' ? 'NEW' : 'OLD');
+  const newLock = lockOf(event === 'DELETE' ? 'OLD' : 'NEW');
+  // A lock of this family may write only its own rows, even if `protectsTable` holds for it.
+  const accept = `${readName}
+        IF ${isInFamily(family)} THEN
+          SET has_old = has_old OR checked_name <=> ${oldLock};
+          SET has_new = has_new OR checked_name <=> ${newLock};
           SET accepted = has_old AND has_new;
         ELSE
-          ${acceptAll}
+          ${acceptAnyRow}
         END IF;`;
-  const ofNull = bytes(`${prefix}<${column}>, but that column is NULL`);
-  const missing = `COALESCE(IF(has_old, ${after},\n        ${before}), ${ofNull})`;
-  return { declarations, accept, refuse: refuse(missing) };
+  const ifNull = bytes(`${prefix}<${column}>, but that column is NULL`);
+  const missingLock = `COALESCE(IF(has_old, ${newLock},\n        ${oldLock}), ${ifNull})`;
+  return { declarations: DECLARATIONS, accept, refuse: refuseFor(missingLock) };
 }
 
-function hasPrefix({ prefix }: LockFamily): string {
+function isInFamily({ prefix }: LockFamily): string {
   return `LEFT(checked_name, ${Buffer.byteLength(prefix)}) = ${bytes(prefix)}`;
 }
 
-/** The SQL that refuses a row. It cuts the message to the 128 characters that MySQL allows. */
-function refuse(lock: string): string {
+/** Refuses the row, and names `lock`, an SQL value. MySQL allows 128 characters in a message. */
+function refuseFor(lock: string): string {
   return `SET refusal = LEFT(CONCAT('TOKEN_REQUIRED: this row needs lock ',
         CONVERT(${lock} USING utf8mb4), ', checked in this transaction'), 128);
       SIGNAL SQLSTATE 'RF003' SET MESSAGE_TEXT = refusal;`;
 }
 
+/** A binary SQL value, so that names are compared byte by byte in any character set. */
 function bytes(text: string): string {
   return `UNHEX('${hexDigits(text)}')`;
 }
