@@ -248,6 +248,16 @@ test('an evicted record is not taken for a new lock', async () => {
   expect(await redis.dbsize()).toBe(0);
 });
 
+test('a policy that is set under a running worker refuses its next write', async () => {
+  const fence = createFence(redis);
+  await fence.write(A, [['INCR', 'n']]);
+  await redis.config('SET', 'maxmemory-policy', 'allkeys-lru', 'maxmemory', '1gb');
+  expect(await outcome(fence.write(A, [['INCR', 'n']]))).toBe('UNSAFE_STORE');
+  expect(await outcome(fence.raise(B))).toBe('UNSAFE_STORE');
+  await redis.config('SET', 'maxmemory-policy', 'noeviction');
+  expect(await fence.write(A, [['INCR', 'n']])).toEqual([2]);
+});
+
 test.each([
   ['noeviction', '1gb'],
   ['volatile-lru', '1gb'],
@@ -257,13 +267,36 @@ test.each([
   expect(await createFence(redis).write(A, [['INCR', 'n']])).toEqual([1]);
 });
 
-test('a server that forbids INFO only in scripts is checked like any other', async () => {
+function connectWithoutInfoInScripts() {
   const client = connectLater();
   const send = client.sendCommand.bind(client);
   // Redis itself forbids SAVE in scripts.
   client.sendCommand = ([name, first, ...rest], options) =>
     send([name, first.replace("'INFO', 'memory'", "'SAVE'"), ...rest], options);
-  const [fence, warnings] = [createFence(client), recordWarnings()];
+  return client;
+}
+
+test('without INFO in scripts, a new policy is noticed, and writes keep their order', async () => {
+  const client = connectWithoutInfoInScripts();
+  const fence = createFence(client);
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  const write = () => outcome(fence.write(A, [['INCR', 'n']]));
+  await fence.raise(A);
+  await redis.config('SET', 'maxmemory-policy', 'allkeys-lru', 'maxmemory', '1gb');
+  now.mockReturnValue(1_000);
+  expect(await Promise.all([write(), client.get('n')])).toEqual(['ok', '1']);
+  expect(await write()).toBe('UNSAFE_STORE');
+  await redis.config('SET', 'maxmemory-policy', 'noeviction');
+  expect(await write()).toBe('ok');
+  // An earlier answer does not show that a missing token was never stored.
+  await redis.config('SET', 'maxmemory-policy', 'allkeys-lru');
+  await redis.del('raftd-fence:billing');
+  expect(await write()).toBe('UNSAFE_STORE');
+});
+
+test('a server that forbids INFO only in scripts is checked like any other', async () => {
+  const [fence, warnings] = [createFence(connectWithoutInfoInScripts()), recordWarnings()];
   await redis.config('SET', 'maxmemory-policy', 'allkeys-lru', 'maxmemory', '1gb');
   expect(await outcome(fence.write(A, [['INCR', 'n']]))).toBe('UNSAFE_STORE');
   await redis.config('SET', 'maxmemory-policy', 'volatile-lru');

@@ -20,6 +20,7 @@ import { nextWriteId, SCRIPT } from './script.js';
 
 /** The position of the script's argument that replaces the result of INFO. */
 const MEMORY_INFO = 2;
+const INFO_EVERY_MS = 1_000;
 const EVICTION_UNKNOWN =
   'INFO shows no maxmemory_policy, so the guard assumes that this server evicts no keys without ' +
   'an expiry';
@@ -47,6 +48,8 @@ export class Fence extends BaseFence {
    * whereas the command that uses it may need less.
    */
   #declaresAllKeys = true;
+  /** If the script may not run INFO: the last result of INFO, and when to read it again. */
+  #memory: { readonly info: string; dueAtMs: number } | undefined;
 
   constructor(redis: RedisClient, options: FenceOptions = {}) {
     super(options);
@@ -97,9 +100,10 @@ export class Fence extends BaseFence {
     const records = grants.map(({ token, holder }) => `${token} ${holder}`);
     const unraised = commands.length > 0 ? this.firstUnraised(grants) : undefined;
     const mayRaise = unraised === undefined ? '1' : '0';
+    const memory = this.#earlierMemoryInfo();
     const input = {
       keys: [...grants.map(({ lock }) => keyOf(lock)), keyOf(series)],
-      args: [keyOf(series), bit, '', mayRaise, String(grants.length), ...records],
+      args: [keyOf(series), bit, memory, mayRaise, String(grants.length), ...records],
     };
     for (const command of commands) appendCommand(input, command, keyPrefix);
     if (changes.length > 0) await this.countChanges.apply(changes);
@@ -120,6 +124,7 @@ export class Fence extends BaseFence {
     if (status === 'repeated') throw outcomeUnknown(grant, 'a proxy repeated it, and it ran once');
     if (status === 'unraised' && unraised !== undefined) throw unraisedToken(unraised);
     if (status === 'evicting') {
+      this.#memory = undefined;
       const message = 'Redis may evict the token: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);
     }
@@ -147,7 +152,19 @@ export class Fence extends BaseFence {
       if (!/^(NOPERM|ERR) /.test(error.message)) throw error;
       throw new FenceError('UNSAFE_STORE', INFO_FORBIDDEN, { cause: error });
     });
-    return String(info) || 'unknown';
+    this.#memory = { info: String(info) || 'unknown', dueAtMs: performance.now() + INFO_EVERY_MS };
+    return this.#memory.info;
+  }
+
+  /** Does not wait for a newer result, because later commands would overtake the write. */
+  #earlierMemoryInfo(): string {
+    const memory = this.#memory;
+    if (memory === undefined) return '';
+    if (performance.now() >= memory.dueAtMs) {
+      memory.dueAtMs = Infinity;
+      this.#readMemoryInfo().catch(() => (this.#memory = undefined));
+    }
+    return `earlier ${memory.info}`;
   }
 
   /**

@@ -18,39 +18,41 @@ export function nextWriteId(): [name: string, bit: string] {
 /**
  * A Lua script that checks the fencing tokens and then runs the Redis commands. Bit ARGV[2] of the
  * key ARGV[1] is set once this write has run, because a proxy may repeat it. ARGV[3] is empty, or
- * replaces the result of INFO if the script may not run that. ARGV[4] is 0 if the write must not
- * store a new token. ARGV[5] is the number of tokens, which follow as "TOKEN HOLDER". The first
- * KEYS store their locks' highest tokens. The remaining ARGV items are the commands, each preceded
- * by its number of items. The reply is an array that starts with a status. For speed, a single
- * command's scalar reply is returned without the array if no stored token changed. Each write sends
- * the script, so its comments and indentation are removed.
+ * replaces the result of INFO if the script may not run that. If it starts with "earlier", it does
+ * so only if no token is missing. ARGV[4] is 0 if the write must not store a new token. ARGV[5] is
+ * the number of tokens, which follow as "TOKEN HOLDER". The first KEYS store their locks' highest
+ * tokens. The remaining ARGV items are the commands, each preceded by its number of items. The
+ * reply is an array that starts with a status. For speed, a single command's scalar reply is
+ * returned without the array if no stored token changed. Each write sends the script, so its
+ * comments and indentation are removed.
  */
 export const SCRIPT: string = `
-local locks, status = tonumber(ARGV[5]), 'held'
+local locks, status, memory, missing, refusal = tonumber(ARGV[5]), 'held', ARGV[3], false, nil
 for lock = 1, locks do
   local grant, stored = ARGV[5 + lock], redis.call('GET', KEYS[lock])
   if stored ~= grant then
-    if stored then
-      local maximum = tonumber(string.match(stored, '^(%d+) .') or '')
-      if not maximum or maximum >= tonumber(string.match(grant, '^%d+')) then
-        if redis.pcall('GETBIT', ARGV[1], ARGV[2]) == 1 then return {'repeated'} end
-        return {'refused', stored, lock - 1}
-      end
-    else
-      -- An evicted record would look like a new lock.
-      local memory = ARGV[3]
-      if memory == '' then memory = redis.pcall('INFO', 'memory') end
-      if type(memory) ~= 'string' then return {'no info'} end
-      local policy = memory:match('maxmemory_policy:(%a+)')
-      if not policy then
-        status = 'no policy'
-      elseif policy ~= 'noeviction' and policy ~= 'volatile' and not memory:find('maxmemory:0') then
-        return {'evicting'}
-      end
+    status, missing = 'raised', missing or not stored
+    local maximum = tonumber(string.match(stored or '0 -', '^(%d+) .') or '')
+    if not maximum or maximum >= tonumber(string.match(grant, '^%d+')) then
+      refusal = {'refused', stored, lock - 1}
+      break
     end
-    if status == 'held' then status = 'raised' end
   end
 end
+-- An evicted record would look like a new lock.
+if locks > 0 and not refusal then
+  if memory == '' or missing and memory:find('^earlier') then
+    memory = redis.pcall('INFO', 'memory')
+  end
+  if type(memory) ~= 'string' then return {'no info'} end
+  local policy = memory:match('maxmemory_policy:(%a+)', (memory:find('maxmemory_policy', 1, true)))
+  if not policy then
+    if missing then status = 'no policy' end
+  elseif policy ~= 'noeviction' and policy ~= 'volatile' and not memory:find('maxmemory:0') then
+    refusal = {'evicting'}
+  end
+end
+if refusal then return redis.pcall('GETBIT', ARGV[1], ARGV[2]) == 1 and {'repeated'} or refusal end
 -- Scripts do not roll back, so the tokens are stored after all checks and before the commands.
 if status ~= 'held' then
   if ARGV[4] == '0' then return {'unraised'} end
