@@ -244,7 +244,11 @@ export class ProtectedTables {
     return targets.names.map(parseTableName).map((name) => {
       const table = tables.find(([it]) => isSame(it, name));
       if (table !== undefined) return table;
-      throw invalid(`database ${database} has no table ${name}. For a view, name its tables`);
+      const similar = tables.find(
+        ([it]) => it?.toLowerCase() === name.replaceAll('"', '').toLowerCase(),
+      );
+      const advice = similar ? `Did you mean '${similar[0]}'?` : 'For a view, name its tables';
+      throw invalid(`database ${database} has no table ${name}. ${advice}`);
     });
   }
 

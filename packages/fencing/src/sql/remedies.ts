@@ -61,7 +61,7 @@ const explained = new WeakSet<object>();
 export function withRemedy(error: unknown, step: Step): unknown {
   if (hasCode(error, ...HAS_REMEDY)) return error;
   const remedy = remedyFor(error, step);
-  return remedy ? append(error, `raftd could not ${ACTIONS[step]}: ${remedy}`) : error;
+  return remedy ? withAdvice(error, `raftd could not ${ACTIONS[step]}: ${remedy}`) : error;
 }
 
 /** A rejection handler that applies `withRemedy`. */
@@ -87,7 +87,7 @@ export function withCheckedLocks(error: unknown, grants: readonly Grant[]): unkn
   if (!unwrap(error).some((it) => [it['code'], it['sqlState']].includes('RF003'))) return error;
   const names = grants.slice(0, MAX_NAMED_LOCKS).map(({ lock }) => lock);
   const more = grants.length > names.length ? ` and ${grants.length - names.length} more` : '';
-  return append(
+  return withAdvice(
     error,
     `This write checked ${names.join(', ') || 'no lock'}${more}, on its own connection only`,
   );
@@ -104,14 +104,15 @@ export function withIdleLimit(error: unknown, idleTimeoutMs: number, lastedMs: n
   const isCertain = hasCode(error, ...IDLE_TOO_LONG);
   const isClosed = hasCode(error, ...CLOSED) || unwrap(error).some((it) => it['fatal'] === true);
   if (!isCertain && !isClosed) return error;
-  return append(
+  return withAdvice(
     error,
     `The transaction ${isCertain ? 'was' : 'may have been'} idle for the guard's idleTimeoutMs ` +
       `of ${idleTimeoutMs}: raise that above the longest wait or event-loop block in a write`,
   );
 }
 
-function append(error: unknown, sentence: string): unknown {
+/** Appends a sentence to the message of an error that has no advice yet. */
+export function withAdvice(error: unknown, sentence: string): unknown {
   const { message, stack } = Object(error) as Partial<Error>;
   if (!message || error instanceof FenceError || explained.has(error as Error)) return error;
   explained.add(error as Error);
