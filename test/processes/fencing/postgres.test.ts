@@ -23,6 +23,7 @@ import {
 import { open } from '../../suites/fencing/library-setup.js';
 import { reasonToSkip, startBehindPgpool } from '../../suites/fencing/pgpool.js';
 import { testPostgresAccess } from '../../suites/fencing/postgres-access.js';
+import { testApiRoles } from '../../suites/fencing/postgres-api-roles.js';
 import { testPostgresCommits } from '../../suites/fencing/postgres-commits.js';
 import { testPostgresRaise } from '../../suites/fencing/postgres-raise.js';
 import { testPostgresInstall } from '../../suites/fencing/postgres-install.js';
@@ -103,6 +104,7 @@ const adapter: SqlAdapter = {
 testSqlContract(adapter);
 describe('takeovers', () => testPostgresTakeover(adapter));
 describe('access', () => testPostgresAccess(adapter));
+describe('API roles', () => testApiRoles(adapter));
 describe('unsafe installations', () => testPostgresInstall(adapter));
 describe('commits', () => testPostgresCommits(adapter));
 describe('the raise of PostgreSQL', () => testPostgresRaise(adapter));

@@ -120,9 +120,12 @@ describe('TimescaleDB', { tags: ['stores'] }, () => {
     const addToChunk = () => outcome(pool.query(`INSERT INTO ${chunk} VALUES (0, 1)`));
     await fence.protect('app.usage', ROW.lock);
     await expectProtected(fence, ROW);
-    expect(await addToChunk()).toBe('ok');
-    await fenceOf().protect('app.usage', FAMILY);
     expect(await addToChunk()).toBe('RF003');
+    const withOtherLock = () =>
+      outcome(fence.write(A, (it) => it.query(`INSERT INTO ${chunk} VALUES (0, 1)`)));
+    expect(await withOtherLock()).toBe('ok');
+    await fenceOf().protect('app.usage', FAMILY);
+    expect(await withOtherLock()).toBe('RF003');
   });
 
   test('the upgrade forgets the chunks that 1.1.0 recorded', async () => {

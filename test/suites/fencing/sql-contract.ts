@@ -10,6 +10,7 @@ import { testAdditions } from './sql-additions.js';
 import { testCarelessUse } from './sql-careless.js';
 import { testCarelessLibraries } from './sql-careless-libraries.js';
 import { testFamilies } from './sql-families.js';
+import { testForeignKeys } from './sql-foreign-keys.js';
 import { testOperations } from './sql-operations.js';
 import { testRefusals } from './sql-refusals.js';
 import { testGrants } from './sql-grants.js';
@@ -21,6 +22,7 @@ import { testRaiseFirst } from './sql-raise-first.js';
 import { testSharedRaises } from './sql-shared-raises.js';
 import { testUnraised } from './sql-unraised.js';
 import { testResultHooks } from './sql-results.js';
+import { testTableNames } from './sql-table-names.js';
 import { testTakeover } from './sql-takeover.js';
 import { outcome, testStoreContract } from './store-contract.js';
 
@@ -81,6 +83,8 @@ export function testSqlContract(sql: SqlAdapter) {
   testTakeover(sql);
   describe('protection', () => testProtection(sql));
   describe('protection of some operations', () => testOperations(sql));
+  describe('foreign keys', () => testForeignKeys(sql));
+  describe('names of tables', () => testTableNames(sql));
   describe('unsafe protections', () => testRefusals(sql));
   describe('other languages', () => testOtherLanguages(sql));
   describe('families of locks', () => testFamilies(sql));

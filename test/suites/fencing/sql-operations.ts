@@ -208,6 +208,11 @@ export function testOperations(sql: SqlAdapter) {
       expect([await refused(), warnings()]).toEqual([OUTBOX.on, '']);
 
       await sql.dropTrigger();
+      if (!isMySql) {
+        // 2.0.0 notices a loss only if the row trigger is lost too.
+        expect(await attempt(run(STATEMENTS.delete))).toBe('refused');
+        await run('ALTER TABLE log DISABLE TRIGGER USER');
+      }
       expect(await outcome(released.createFence(pool).raise(A))).toBe('FENCE_DAMAGED');
       await sql.fence().protect('log', A.lock, OUTBOX);
       await released.createFence(pool).protect('log', A.lock);
