@@ -13,7 +13,7 @@ import { execute } from '../../src/execute.js';
 import { filesOf } from '../../src/guide.js';
 import { PATIENT, requireProgram } from '../../src/index.js';
 import { installRaftd, npmInstall } from '../../src/pack-raftd.js';
-import { docsPage } from '../../src/page.js';
+import { blocksOf, codeOf, docsPage } from '../../src/page.js';
 
 const PAGE = docsPage('guides/outbox');
 let project = '';
@@ -35,12 +35,18 @@ function start(file: string, env) {
   return program;
 }
 
-test('no message is lost if the relay is frozen or killed', async (context) => {
+/** Starts the servers of the page, and creates its tables. */
+async function setUp(context) {
   requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
   for (const name of ['psql', 'redis-server', 'redis-cli']) requireProgram(context, name);
-  await using database = await startPostgres();
-  await using store = await startRedis();
-  await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+  const keep = async (starting) => {
+    const server = await starting;
+    onTestFinished(() => server[Symbol.asyncDispose]());
+    return server;
+  };
+  const database = await keep(startPostgres());
+  const store = await keep(startRedis());
+  const cluster = await keep(startCluster({ nodes: 1, flags: PATIENT }));
   const psql = (sql) => execute(project, 'psql', '-XAtc', sql, database.url);
   for (const [, sql] of PAGE.matchAll(/psql -qc '(CREATE.*)'/g)) await psql(sql);
   const { directory: PGHOST, port: PGPORT } = database;
@@ -48,7 +54,37 @@ test('no message is lost if the relay is frozen or killed', async (context) => {
   const run = (file) => start(file, { ...servers, PGUSER: 'postgres' });
   const until = (sql, value) =>
     expect.poll(() => psql(sql), { timeout: 200_000 }).toBe(`${value}\n`);
+  const length = async () =>
+    Number(await execute(project, 'redis-cli', '-u', store.url, 'xlen', 'events'));
+  return { database, psql, run, until, length };
+}
 
+test('a relay that keeps its rows sends each once, and the old ones are deleted', async (context) => {
+  const { psql, run, until, length } = await setUp(context);
+  const [alter, script] = blocksOf(PAGE, 'sql');
+  const [, filter] = /Add `(.*?)` to the relay/.exec(PAGE);
+  const relay = filesOf(PAGE)
+    .get('relay.mjs')
+    .replace('ORDER BY', `${filter} $&`)
+    .replace(/await outbox\.write.*/, () => codeOf(PAGE)[1]);
+  writeFileSync(join(project, 'keeping.mjs'), relay);
+  const add = (body, days) =>
+    psql(`INSERT INTO outbox (body, sent_at) VALUES ('${body}', now() - interval '1d' * ${days})`);
+  const SENT = "SELECT string_agg(body, ' ' ORDER BY id) FROM outbox WHERE sent_at IS NOT NULL";
+  await psql(alter);
+  await add('old', 8);
+  await add('recent', 6);
+  await add('new', null);
+  run('keeping.mjs');
+  await until(SENT, 'recent new');
+  await add('old', 8);
+  await expect(psql(/^DELETE.*/m.exec(script)[0])).rejects.toThrow('TOKEN_REQUIRED');
+  await psql(script);
+  expect([await psql(SENT), await length()]).toEqual(['recent new\n', 1]);
+});
+
+test('no message is lost if the relay is frozen or killed', async (context) => {
+  const { database, psql, run, until, length } = await setUp(context);
   const first = run('relay.mjs');
   await expect.poll(() => first.output + first.errors).toBe('relaying\n');
   const second = run('relay.mjs');
@@ -94,8 +130,6 @@ test('no message is lost if the relay is frozen or killed', async (context) => {
     [0, null],
     'relaying\nrelaying\n',
   ]);
-  const length = async () =>
-    Number(await execute(project, 'redis-cli', '-u', store.url, 'xlen', 'events'));
   expect(await length(), 'with duplicates').toBeGreaterThanOrEqual(bodies.length + 2);
   run('receiver.mjs');
   await expect.poll(length, { timeout: 200_000 }).toBe(0);
