@@ -102,7 +102,7 @@ test('a block counts as a complete program unless it uses an undefined name', ()
 test('every complete program in the manual is run by a test', () => {
   const run = [
     ...Object.values(FOLLOWED).flatMap(usedFiles),
-    ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE],
+    ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE, codeOf(docsPage('guides/migrate-at-boot'))[0]],
     // guides.test.ts runs these.
     ...['Express', 'NestJS', 'Next.js'].flatMap((name) => [
       ...filesOf(docsChapter('guides/frameworks', name)).values(),
