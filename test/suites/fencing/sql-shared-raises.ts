@@ -17,6 +17,8 @@ export function testSharedRaises(sql: SqlAdapter) {
   beforeEach(async () => {
     client = await connect(cluster.endpoints);
     prefix = `${randomUUID()}/`;
+    // Another test of this process has protected the empty prefix.
+    globalThis[Symbol.for('raftd.raisers')]?.prefixes.clear();
     return () => client.close();
   });
   const names = (count) => Array.from({ length: count }, (_, at) => `${prefix}${at}`);
@@ -132,6 +134,7 @@ export function testSharedRaises(sql: SqlAdapter) {
   });
 
   test('a database in which the name protects no table gets no token', async () => {
+    await sql.fence().install();
     const other = await tenantOf(sql);
     await other.fence.protect(other.table, 'another');
     await runAll(sql, 'CREATE TABLE second (id int)');

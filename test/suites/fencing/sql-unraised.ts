@@ -21,6 +21,8 @@ export function testUnraised(sql: SqlAdapter) {
     name = randomUUID();
     old = { lock: `${name}/0`, token: 1n, holder: 'old' };
     restoreGuardMemory();
+    // Another test of this process has protected the empty prefix.
+    globalThis[Symbol.for('raftd.raisers')]?.prefixes.clear();
     return () => client.close();
   });
 

@@ -114,8 +114,7 @@ export function lockShared(grant: GrantSql): string {
 /**
  * The id of a lock's metadata row, also called its notes: a second row in the fence table, with an
  * empty name. The row's `holder` lists the protected tables. The row's `token` is the negative of
- * the last token whose transactions take the `guardMark`. A token that 0.2.0 or earlier stored
- * has no such row.
+ * the last token that a guard has stored.
  */
 export function metadataRowIdOf(lock: string): string {
   return `X'${digest(lock).reverse().toString('hex')}'`;

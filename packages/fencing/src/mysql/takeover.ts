@@ -13,15 +13,7 @@ import { CLOSE_AFTER_MS } from '../sql/spare-connection.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
 import { coreOf, openSimilarPool, sessionOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
-import {
-  guardMark,
-  hex,
-  idOf,
-  metadataRowIdOf,
-  quoteName,
-  readMaximum,
-  refusalMark,
-} from './fence-table.js';
+import { guardMark, hex, idOf, quoteName, readMaximum, refusalMark } from './fence-table.js';
 
 /** MariaDB refreshes its list of transactions only if nobody has read it for 100 ms. */
 const POLL_MS = 110;
@@ -183,28 +175,11 @@ async function endOlder(
   // This read sees uncommitted tokens, so no holder found above can have a higher one.
   const stored = await readOlder();
   if (stored === undefined) return undefined;
-  const guards = await guardsAmong(
-    session,
-    holders,
-    `${table} WHERE id = ${metadataRowIdOf(grant.lock)}`,
-    stored,
-  );
+  const marks = holders.map((id) => session(`SELECT IS_USED_LOCK(${guardMark(String(id))})`));
+  const owners = await Promise.all(marks);
+  const guards = holders.filter((id, at) => owners[at] === String(id));
   if (guards.length === 0 && holders.length > 0) {
     return `connection ${holders.join(', ')}, which has locked table raftd_fence without a token`;
   }
   return `token ${stored.token} (holder ${stored.holder})${await end(guards)}`;
-}
-
-/** Returns the holders that have the `guardMark`, or all if 0.2.0 or earlier stored the token. */
-async function guardsAmong(
-  session: SqlSession,
-  holders: readonly number[],
-  notes: string,
-  stored: Maximum,
-): Promise<readonly number[]> {
-  if ((await session(`SELECT CONCAT(-token) FROM ${notes}`)) !== String(stored.token))
-    return holders;
-  const marks = holders.map((id) => session(`SELECT IS_USED_LOCK(${guardMark(String(id))})`));
-  const owners = await Promise.all(marks);
-  return holders.filter((id, at) => owners[at] === String(id));
 }

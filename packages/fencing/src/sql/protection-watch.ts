@@ -115,23 +115,18 @@ export class ProtectionWatch {
     if (caller === 'write' || this.#allowUnprotected || grants[0] === undefined) return;
     const isKnown = ({ lock }: Grant): boolean =>
       [lock, ...this.#familiesOf(lock)].some((name) => this.#watched.get(name)?.coversCheck);
-    if (grants.some(isKnown) || (await this.coversAny(grants, inspector))) return;
+    if (grants.some(isKnown) || (await this.protects(grants, 'check', inspector))) return;
     throw unprotected(grants[0]);
   }
 
-  /** Whether one of the locks protects a table for the user of a `check`. */
-  async coversAny(grants: readonly Grant[], inspector: Inspector): Promise<boolean> {
+  /** Whether one of the locks protects a table now: for any user, or for that of a `check`. */
+  async protects(grants: readonly Grant[], caller: Caller, inspector: Inspector): Promise<boolean> {
+    const wanted = caller === 'check' ? 'coversUser' : 'protects';
     this.noteFamilies(await inspector.readFamilies());
     for (const grant of grants) {
-      if ((await this.#inspect(grant, 'check', inspector)).some((it) => it.coversUser)) return true;
+      if ((await this.#inspect(grant, caller, inspector)).some((it) => it[wanted])) return true;
     }
     return false;
-  }
-
-  /** Whether the lock, or one of its families, protects a table now. */
-  async protects(grant: Grant, inspector: Inspector): Promise<boolean> {
-    this.noteFamilies(await inspector.readFamilies());
-    return (await this.#inspect(grant, 'write', inspector)).some((it) => it.protects);
   }
 
   /** Whether it is time to inspect the lock's tables again. */

@@ -34,6 +34,7 @@ class Registry {
   readonly locks = new Set<string>();
   readonly prefixes = new Set<string>();
   readonly raised = new WeakSet<GrantView>();
+  isRegistered = false;
 }
 
 const globals = globalThis as { [RAISE_FIRST]?: RaiseFirst; [REGISTRY]?: Registry };
@@ -51,30 +52,31 @@ export function raiserOf(db: Database, guard: RaisingGuard): Raiser {
   const raiser = new Raiser(db, guard, registry.locks);
   registry.byDb.set(identity, ofDb.set(schema, raiser));
   // A single connection joins in `noteProtection`.
-  if (kind === 'pool') registry.open = [raiser, ...openRaisers()].map((it) => new WeakRef(it));
+  if (kind === 'pool') join(raiser);
   return raiser;
 }
 
 /** Call this after `unprotect`, or after `protect` with the `added` name. */
 export async function noteProtection(raiser: Raiser, added?: string | LockFamily): Promise<void> {
   const earlier = globals[RAISE_FIRST];
-  if (added !== undefined && registry.locks.size + registry.prefixes.size === 0) {
-    // An earlier function serves the guards of a copy with another layout.
-    const both: RaiseFirst = (it) => Promise.all([earlier?.(it), raiseFirst(it)]);
-    globals[RAISE_FIRST] = earlier === undefined ? raiseFirst : both;
-  }
+  // An earlier function serves the guards of a copy with another layout.
+  const both: RaiseFirst = (it) => Promise.all([earlier?.(it), raiseFirst(it)]);
+  if (!registry.isRegistered) globals[RAISE_FIRST] = earlier === undefined ? raiseFirst : both;
+  registry.isRegistered = true;
   const state = (): string => [registry.locks.size, registry.prefixes.size, raiser.names].join();
   const before = state();
   if (typeof added === 'string') registry.locks.add(added);
   else if (added !== undefined) registry.prefixes.add(added.prefix);
   await raiser.read();
   if (state() === before) return;
-  const others = openRaisers().filter((it) => it !== raiser);
-  if (raiser.kind === 'connection')
-    registry.open = [raiser, ...others].map((it) => new WeakRef(it));
+  if (raiser.kind === 'connection') join(raiser);
   raiser.role = undefined;
   // Any of them may be of the same database.
-  for (const it of others) it.forget();
+  for (const it of openRaisers()) if (it !== raiser) it.forget();
+}
+
+function join(raiser: Raiser): void {
+  registry.open = [...new Set([raiser, ...openRaisers()])].map((it) => new WeakRef(it));
 }
 
 /** The holder's exclusive locks that this process has protected. */

@@ -42,7 +42,8 @@ export class Raiser {
   covers: (lock: string) => boolean = () => false;
   readonly #locks: ReadonlySet<string>;
   #asking: Promise<unknown> | undefined;
-  #reading: Promise<readonly string[]> | undefined;
+  #readsBegun = 0;
+  #readApplied = 0;
 
   /** `locks` are those that this process has protected, in any database. */
   constructor({ kind, hasHooks }: Database, guard: RaisingGuard, locks: ReadonlySet<string>) {
@@ -53,11 +54,10 @@ export class Raiser {
 
   /** Asks the database which names protect tables. */
   async read(): Promise<void> {
-    const reading = (this.#reading = this.guard.readProtected([...this.#locks]));
-    const names = await reading;
-    if (reading !== this.#reading && this.names !== undefined) return;
-    if (reading === this.#reading) this.#asking = reading;
-    [this.names, this.covers] = [names, coverageOf(names)];
+    const order = (this.#readsBegun += 1);
+    const names = await this.guard.readProtected([...this.#locks]);
+    if (order < this.#readApplied) return;
+    [this.#readApplied, this.names, this.covers] = [order, names, coverageOf(names)];
   }
 
   /**
@@ -71,6 +71,6 @@ export class Raiser {
   }
 
   forget(): void {
-    this.#asking = this.#reading = undefined;
+    this.#asking = undefined;
   }
 }
