@@ -65,7 +65,9 @@ test('200 freezes and kills lose no acknowledged update, and show no partial fil
   let [current, other] = [startProgram(writer), startProgram(writer)];
   current.send('2');
   acknowledged.push(await current.next());
-  for (const [round, delayMs] of (await fc.sample(fc.noBias(fc.nat(10)), 200)).entries()) {
+  for (const [round, delayMs] of (
+    await fc.sample(fc.noBias(fc.nat(10)), { numRuns: 200 })
+  ).entries()) {
     await sleep(delayMs);
     const isKill = round % 8 === 0;
     current.signal(isKill ? 'SIGKILL' : 'SIGSTOP');

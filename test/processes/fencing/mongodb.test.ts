@@ -379,7 +379,7 @@ test.each([
 
 test('under careless use, writes commit whole and in token order', async () => {
   const step = fc.oneof(fc.constant('awaited'), fc.constantFrom(...Object.keys(STEPS)));
-  const works = await fc.sample(fc.array(step, { minLength: 1, maxLength: 3 }), 80);
+  const works = await fc.sample(fc.array(step, { minLength: 1, maxLength: 3 }), { numRuns: 80 });
   const fences = [0, 1, 2].map(() => createFence(connect(), { takeoverAfterMs: 500 }));
   const expected: string[] = [];
   const late: Promise<string>[] = [];

@@ -112,7 +112,7 @@ describe('three writers, interleaved at every file operation', () => {
   const plans = fc.noBias(fc.array(turn, { minLength: 8, maxLength: 12 }));
 
   test('lose no update', async () => {
-    for (const plan of await fc.sample(plans, 200))
+    for (const plan of await fc.sample(plans, { numRuns: 200 }))
       expect(await isRight(plan), `${plan}`).toBe(true);
   });
 

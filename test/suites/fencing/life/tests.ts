@@ -34,7 +34,7 @@ export async function testLife(dialect: 'postgres' | 'mysql') {
 
   const begin = (format?: string) => new Life(servers, guards).begin(format);
 
-  const lives = await fc.sample(livesOf(dialect, STEPS), LIVES);
+  const lives = await fc.sample(livesOf(dialect, STEPS), { numRuns: LIVES });
   test.each(lives)(
     'in generated lives, only stale and unchecked writes are refused: %#',
     async ({ format, steps }) => {
