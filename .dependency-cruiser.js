@@ -60,6 +60,7 @@ const LAYERS = {
 /** The folders of the client. Each may import values only from those before it. */
 const CLIENT_FOLDERS = [
   'base',
+  'process',
   'time',
   'warnings',
   'telemetry',
@@ -69,6 +70,7 @@ const CLIENT_FOLDERS = [
   'leases',
   'keys',
   'watches',
+  'work',
   'elections',
   'locks',
   'groups',

@@ -105,7 +105,7 @@ export default tseslint.config(
     files: ['packages/*/src/**/*.ts'],
     ignores: [
       'packages/{cli,node}/**',
-      'packages/client/src/base/{own-process,process-exit,process-failure,stop-signals}.ts',
+      'packages/client/src/process/**',
       'packages/fencing/src/{sql/unhandled,warnings}.ts',
       'packages/transport/src/tls/certificate-fields.ts',
     ],

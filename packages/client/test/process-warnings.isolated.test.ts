@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { warnProcess, warnProcessNow } from '../src/base/own-process.js';
+import { warnProcess, warnProcessNow } from '../src/process/own-process.js';
 
 test("a warning shows users' text, but not the characters that a terminal acts on", () => {
   const later = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);

@@ -1,4 +1,4 @@
-// Runs every cell of the client reference's table of how work ends.
+// Runs every cell of the client reference's table of how work ends, and the cases in its text.
 
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,10 +15,88 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { docsPage } from '../../src/page.js';
 import { newName, runWorker, shared } from './exiting-worker.js';
 
-const [[, ...KINDS], , ...ROWS] = /^\| Event \| Election .*?(?=\n\n)/ms
+const [[, ...KINDS], , ...TABLE] = /^\| Event \| Election .*?(?=\n\n)/ms
   .exec(docsPage('reference/client'))[0]
   .split('\n')
   .map((line) => line.slice(2, -2).split(' | '));
+
+const all = (cell: string) => KINDS.map(() => cell);
+/** The table, and the cases that the reference describes in its text. */
+const ROWS = [
+  ...TABLE,
+  [
+    'The body throws, and nothing awaits the call',
+    'Exits; prints the error; at once',
+    'Exits; prints the error; at once',
+    'Exits; prints the error; at once',
+    'Exits; prints the error; at once',
+    'Runs the next tick; warns; kept',
+  ],
+  [
+    "The call's `signal` aborts, and the body throws an abort error",
+    'Resolves; at once',
+    "Rejects with the signal's reason; at once",
+    'Resolves; at once',
+    'Resolves; at once',
+    'Resolves; at once',
+  ],
+  [
+    "The call's `signal` aborts, and the body runs on for `stuckAfterMs` (30 s)",
+    'Rejects with `LEADERSHIP_LOST`; after the TTL',
+    'Rejects with `LEADERSHIP_LOST`; after the TTL',
+    'No such option',
+    'Rejects with `LEADERSHIP_LOST`; after the TTL',
+    'Rejects with `LEADERSHIP_LOST`; after the TTL',
+  ],
+  ['The process exits with code 0, 130 or 143', ...all('Exits; at once')],
+  [
+    'The body itself exits with such a code',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; warns; at once',
+  ],
+  [
+    'The process exits with code 0, 130 or 143, soon after the previous holder crashed',
+    ...all('Exits; at once'),
+  ],
+  [
+    'The body itself exits with such a code, soon after the previous holder crashed',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; warns; after the TTL',
+  ],
+  ['The process crashes with an uncaught error', ...all('Exits; prints the error; at once')],
+  [
+    'An uncaught error leads to `shutdown()`, soon after the previous holder crashed',
+    'Exits; warns; after the TTL',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; warns; after the TTL',
+    'Exits; warns; after the TTL',
+  ],
+  [
+    'The process exits with another code, soon after the previous holder crashed',
+    'Exits; after the TTL',
+    'Exits; at once',
+    'Exits; at once',
+    'Exits; after the TTL',
+    'Exits; after the TTL',
+  ],
+  ['The process exits while a child process of the body runs', ...all('Exits; after the TTL')],
+  ['The process is killed, as by a signal without a handler', ...all('Exits; after the TTL')],
+  [
+    'The body throws, soon after the previous holder crashed',
+    'Rejects with the error; after the TTL',
+    'Rejects with the error; at once',
+    'Rejects with the error; at once',
+    'Rejects with the error; at once',
+    'Runs the next tick; warns; kept',
+  ],
+];
 
 const CALLS = {
   Election: 'client.election(name).run(options, body)',
@@ -39,6 +117,10 @@ const EVENTS = {
   'The body returns': { body: "if (kind === 'Shard') setTimeout(report, 2000, 'Goes on')" },
   'The body throws': { body: 'throw own' },
   'The body throws, and `onError` is set': { body: 'throw own', option: 'onError: () => {}' },
+  'The body throws, soon after the previous holder crashed': {
+    body: 'throw own',
+    followsCrash: true,
+  },
   'The body throws, and nothing awaits the call': { body: 'throw own', isVoid: true },
   'The grant is lost, and the body throws an abort error': { body: abortBy(LOSE) },
   'The grant is lost, and the body throws another error': { body: `await ${LOSE}; throw own` },
@@ -122,8 +204,7 @@ const programOf = (kind, { body, option = '', setUp = '', isVoid = false }) => `
   const nameOf = (error) => error === own || isCopy(error) ? 'the error' :
     error === stop.signal.reason ? "the signal's reason" : '\`' + error.code + '\`';
   if (!${isVoid})
-    call.then(() => report('Resolves'), (error) => report('Rejects with ' + nameOf(error)));
-  else if (kind === 'Lock') process.on('warning', () => report('Ends'));`;
+    call.then(() => report('Resolves'), (error) => report('Rejects with ' + nameOf(error)));`;
 
 async function tokensOf(kind, name) {
   const { client } = shared;
@@ -134,7 +215,8 @@ async function tokensOf(kind, name) {
 }
 
 test('the table has these rows and columns', () => {
-  expect([ROWS.map(([row]) => row), KINDS]).toEqual([Object.keys(EVENTS), Object.keys(CALLS)]);
+  expect(ROWS.map(([row]) => row).sort()).toEqual(Object.keys(EVENTS).sort());
+  expect(KINDS).toEqual(Object.keys(CALLS));
 });
 
 describe.each(ROWS)('%s', (row, ...cells) => {

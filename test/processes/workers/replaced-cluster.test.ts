@@ -10,7 +10,7 @@ import { holdersOf, newName, runWorker } from './exiting-worker.js';
 
 const BODY = "({ signal }) => once(signal, 'abort')";
 
-test('work that nothing awaits ends its process, unless the program has closed the client', async () => {
+test('work that nothing awaits ends its process', async () => {
   await using cluster = await startCluster({ nodes: 1 });
   await using client = await connect(cluster.endpoints);
   /** Starts a leader and a standby. The timer keeps them running, as a server would. */
@@ -28,9 +28,9 @@ test('work that nothing awaits ends its process, unless the program has closed t
     await start(`void lead(${BODY})`),
     await start(`void client.election(name).run({ ttlMs, onError: console.log }, ${BODY})`),
     await start("void client.schedule(name, { cron: '0 0 29 2 *', ttlMs }, Date)"),
+    await start(`void lead(${BODY});
+      void client.watch({ key: name }).next().catch(() => client.close())`),
   ];
-  const closing = await start(`void lead(${BODY});
-    void client.watch({ key: name }).next().catch(() => client.close())`);
 
   await cluster.kill('n1');
   rmSync(cluster.dataDirectory('n1'), { recursive: true });
@@ -38,8 +38,6 @@ test('work that nothing awaits ends its process, unless the program has closed t
 
   for (const { ends } of fatal)
     for (const end of await ends) expect(end).toMatchObject({ code: 7, stdout: 'WRONG_CLUSTER\n' });
-  for (const { code, stderr } of await closing.ends)
-    expect([code, stderr]).toEqual([0, expect.stringContaining('RAFTD_UNHANDLED_ERROR')]);
   const jobs = (await fatal[2].ends).map(({ stderr }) => stderr).join();
   expect(jobs).toContain('lost the leadership: its cluster was replaced');
 });

@@ -186,8 +186,7 @@ describe.each([
     await setImmediate();
     const places = placesOf(error.message);
     expect(places).toHaveLength(1);
-    const endsProcess = row.endsWith('election') && when === 'while running';
-    if (row.includes('unhandled')) expect(places).toEqual([endsProcess ? 'rejection' : 'warning']);
+    if (row.includes('unhandled')) expect(places).toEqual(['rejection']);
     // The error that `onError` was given is not lost either.
     if (/^onError of (shards|a job|an election)/.test(row))
       expect(placesOf('declined')).toContain('warning');
@@ -212,8 +211,7 @@ describe.each(Object.entries(RUNS))('an unhandled run() of %s', (kind, of) => {
 
   test('reports a misspelled option', async () => {
     void of(shared.client).run({ ttl: 5_000 }, wait);
-    const expected = [kind === 'election' ? 'rejection' : 'warning'];
-    await expect.poll(() => placesOf('did you mean ttlMs')).toEqual(expected);
+    await expect.poll(() => placesOf('did you mean ttlMs')).toEqual(['rejection']);
   });
 });
 
@@ -246,11 +244,15 @@ test('with onError, a stuck body is an unhandled rejection', async () => {
 test('warnings are limited for a minute, and then start again', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const client = await cluster.connect();
-    for (let at = 0; at < 60; at += 1) void client.lock(`account/${at >> 1}`).run(decline);
+    const failInListener = (account) =>
+      client.lock(`account/${account}`).run((lock) => {
+        const unlisten = lock.onChange(() => (unlisten(), decline()));
+      });
+    for (let at = 0; at < 60; at += 1) void failInListener(at >> 1);
     await cluster.advance(61_000);
     expect([new Set(shown).size, shown.length]).toEqual([21, 21]);
     expect(shown.at(-1)).toContain('too many errors');
-    void client.lock('account/0').run(decline);
+    void failInListener(0);
     await cluster.until(() => shown.length === 22);
   }));
 

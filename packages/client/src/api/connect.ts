@@ -3,7 +3,7 @@ import { checkArgumentCount } from '../arguments/count.js';
 import { checkKind } from '../arguments/options.js';
 import { environmentProblem } from '../base/environment.js';
 import { invalidArgument } from '../base/errors.js';
-import { environmentOfProcess } from '../base/own-process.js';
+import { environmentOfProcess } from '../process/own-process.js';
 import { SILENT } from '../base/ports.js';
 import { weakly } from '../base/scopes.js';
 import type { CoreOptions } from '../core/core-options.js';

@@ -1,5 +1,5 @@
-// Implements the table "How work ends" of the client reference. A *body* is the user's callback
-// that runs under a leadership, lock or group membership. No IO.
+// Decides what follows the end of a body that runs in a loop. A *body* is the user's callback that
+// runs under a leadership or group membership. A lock is always released. No IO.
 
 import { isCausedByAbort } from './abort-errors.js';
 import { isTransient } from './error-classes.js';
@@ -10,7 +10,7 @@ type Thrown = 'aborted' | 'in-doubt' | 'blocked' | 'unavailable' | 'threw';
 
 /** What is known when a body ends. `howWorkEnds` decides from it what happens next. */
 export interface EndingFacts {
-  readonly kind: 'election' | 'lock' | 'group' | 'shard' | 'job';
+  readonly kind: 'election' | 'group' | 'shard' | 'job';
   /**
    * How the body ended. `unfinished` means that the process exits while the body runs, or that a
    * job's attempt was interrupted.
@@ -26,8 +26,6 @@ export interface EndingFacts {
    */
   readonly followsCrash?: boolean | undefined;
   readonly hasOnError?: boolean;
-  /** Whether the caller neither awaits nor catches `election.run()`. */
-  readonly isUnhandled?: boolean;
   /** Whether the grant's lease serves other work that goes on, and so must not end. */
   readonly sharesLease?: boolean;
 }
@@ -51,8 +49,8 @@ export function howWorkEnds(facts: EndingFacts): Ending {
   if (body === 'stuck' || (kind === 'group' && stop === 'stuck'))
     return { grant: 'expire', next, isCrash: false };
   const isUnfinished = body === 'unfinished';
-  // Node.js ends the process for a rejection that nothing handles.
-  const isFatal = next === 'reject' && facts.isUnhandled === true && !stop;
+  // The process usually ends with this error, and the same bug would then end each successor.
+  const isFatal = kind === 'election' && next === 'reject' && !stop;
   const endsWithProcess = isRequested(stop) || (isUnfinished && !stop);
   const isExcused = isRequested(stop) || stop === 'outage' || stop === 'operator';
   const isInterrupted = kind === 'job' && isUnfinished && !isExcused;
@@ -60,46 +58,45 @@ export function howWorkEnds(facts: EndingFacts): Ending {
     isFatal || (exit === 'crash' && endsWithProcess) || (isInterrupted && exit !== 'orderly');
   // After a second crash in a row, let the lease expire. If the work causes the crashes, handing
   // over at once would quickly crash one replica after another.
-  if (isCrash && kind !== 'lock' && (isUnfinished || !facts.sharesLease))
+  if (isCrash && (isUnfinished || !facts.sharesLease))
     return { grant: facts.followsCrash ? 'expire' : 'revoke', next, isCrash };
   const isKept = kind !== 'election' && !stop && ['go-on', 'fail', 'report'].includes(next);
   return { grant: isKept ? 'keep' : 'release', next, isCrash };
 }
 
 /** What the call does, for each column of the table. */
-const COLUMNS = { election, lock, group, shard, job };
+const COLUMNS = { election, group, shard, job };
 
-function election({ body, stop, hasOnError, isUnhandled }: EndingFacts): Ending['next'] {
+function election({ body, stop, hasOnError }: EndingFacts): Ending['next'] {
   if (body === 'returned' && !stop) return 'resolve';
   if (!throwsAnotherError(body) || body === 'in-doubt') return 'run-again';
   if (hasOnError) return 'report';
-  // If nothing awaits the call, a rejection would end the process because of an outage.
-  const mayBeOutage = isInvoluntary(stop) || body === 'unavailable';
-  return body === 'blocked' || (mayBeOutage && isUnhandled) ? 'warn' : 'reject';
-}
-
-function lock({ body, stop }: EndingFacts): Ending['next'] {
-  return body === 'returned' && !stop ? 'resolve' : 'reject';
+  const isTemporary = body === 'blocked' || (body === 'unavailable' && !stop);
+  return isTemporary || isInvoluntary(stop) ? 'warn' : 'reject';
 }
 
 function group({ body, stop }: EndingFacts): Ending['next'] {
   if (!stop) return body === 'returned' ? 'resolve' : 'reject';
   // The body has left the group itself.
   if (stop === 'resigned') return body === 'returned' || body === 'aborted' ? 'resolve' : 'reject';
-  return throwsAnotherError(body) ? 'warn' : 'run-again';
+  return afterStop(body);
 }
 
 function shard(facts: EndingFacts): Ending['next'] {
-  if (!facts.stop) return facts.body === 'returned' ? 'go-on' : election(facts);
-  return throwsAnotherError(facts.body) ? 'warn' : 'run-again';
+  if (facts.stop) return afterStop(facts.body);
+  return facts.body === 'returned' ? 'go-on' : election(facts);
 }
 
 function job({ body, stop }: EndingFacts): Ending['next'] {
   if (body === 'returned') return 'go-on';
   if (!stop && body === 'threw') return 'fail';
   if (!stop) return body === 'blocked' || body === 'unavailable' ? 'report' : 'run-again';
-  return throwsAnotherError(body) ? 'warn' : 'run-again';
+  return afterStop(body);
 }
+
+/** Groups, shards and jobs outlast any error of a body that was told to stop. */
+const afterStop = (body: EndingFacts['body']): Ending['next'] =>
+  throwsAnotherError(body) ? 'warn' : 'run-again';
 
 /** Whether the body throws an error other than an abort error. */
 const throwsAnotherError = (body: EndingFacts['body']): boolean =>

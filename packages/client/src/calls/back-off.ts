@@ -4,6 +4,3 @@ export { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from '@raftd/protoco
 export function retryDelayMs(earlier: number): number {
   return Math.min(1_000 * 2 ** earlier, 60_000);
 }
-
-/** After a callback has worked this long, its next failure is retried after the shortest delay. */
-export const RECOVERED_MS = 60_000;

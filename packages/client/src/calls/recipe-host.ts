@@ -1,9 +1,9 @@
 import { isTransient } from '../base/error-classes.js';
 import type { CallOptions } from './call.js';
-import type { Caller } from './typed-calls.js';
+import type { CallSender } from './typed-calls.js';
 import type { Election } from '../elections/election.js';
 import type { Lock } from '../locks/lock.js';
-import type { Holdings } from '../base/holdings.js';
+import type { Holdings } from '../process/holdings.js';
 import type { Group } from '../groups/group.js';
 import type { AttemptKeepAlive } from '../keep-alive-thread/attempt-keep-alive.js';
 import type { KeyValue } from '../keys/key-value.js';
@@ -38,7 +38,7 @@ export interface RecipeHost {
     ): AsyncIterable<readonly KeyValue[]>;
     status(options: CallOptions): Promise<ClusterStatus>;
   };
-  readonly requests: Caller;
+  readonly requests: CallSender;
   readonly holdings: Holdings;
   readonly outage: OutageWarning;
   readonly attempts: AttemptKeepAlive | undefined;

@@ -25,7 +25,7 @@ import {
   type StartOptions,
   type SubmitOptions,
 } from './call.js';
-import type { Caller } from './typed-calls.js';
+import type { CallSender } from './typed-calls.js';
 import type { ClusterTime } from './cluster-time.js';
 import { ConnectionErrors } from './connection-errors.js';
 import type { Connection } from './connection.js';
@@ -62,7 +62,7 @@ export interface RequestsOptions extends CoreOptions {
 const FIRST_UNORDERED_SEQUENCE = 2 ** 52;
 
 /** Sends calls, retries them until their deadline, and settles each exactly once. */
-export class Requests implements CallOwner, Caller {
+export class Requests implements CallOwner, CallSender {
   readonly #ports: CorePorts;
   readonly #router: Router;
   readonly #options: RequestsOptions;

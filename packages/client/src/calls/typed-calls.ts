@@ -12,7 +12,7 @@ import type { AdministrationRequest, CallBody } from './call-body.js';
 import type { AdministrationAnswer, Answer, CallOptions, SubmitOptions } from './call.js';
 
 /** Sends calls to the cluster. Implemented by `Requests`. */
-export interface Caller {
+export interface CallSender {
   submit(body: CallBody, options: SubmitOptions): Promise<Answer>;
 }
 
@@ -32,7 +32,7 @@ export function controlCommand(asked: ClientCommand): CommandBody {
 
 /** Sends a command, and throws unless its result has the expected type. */
 export async function command<T extends CommandResult['type']>(
-  caller: Caller,
+  caller: CallSender,
   type: T,
   body: CommandBody,
   options: SubmitOptions,
@@ -57,7 +57,7 @@ function traceIfRefused(asked: ClientCommand, error: unknown): void {
 
 /** Sends a read, and throws unless its result has the expected type. */
 export async function query<T extends QueryResult['type']>(
-  caller: Caller,
+  caller: CallSender,
   type: T,
   asked: Query,
   options: SubmitOptions & { readonly consistency?: Consistency | undefined },
@@ -70,7 +70,7 @@ export async function query<T extends QueryResult['type']>(
 
 /** Sends an administrative request, and throws unless its answer has the expected type. */
 export async function administer<T extends AdministrationAnswer['type']>(
-  caller: Caller,
+  caller: CallSender,
   type: T,
   request: AdministrationRequest,
   options: CallOptions,

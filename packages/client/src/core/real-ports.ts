@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { startKeeper } from '../keep-alive-thread/start-worker.js';
-import { endProcess } from '../base/own-process.js';
+import { endProcess } from '../process/own-process.js';
 import {
   timeoutAfterReading,
   type ClientPorts,

@@ -4,7 +4,7 @@ import { checkOptions, isHandle } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkList } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import type { Caller } from '../calls/typed-calls.js';
+import type { CallSender } from '../calls/typed-calls.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../base/errors.js';
 import { toGuards } from '../keys/guards.js';
 import type { KeyValue } from '../keys/key-value.js';
@@ -97,7 +97,7 @@ export class Progress<T> {
  * this read, because their fencing tokens are no longer valid.
  */
 export async function resume<T>(
-  caller: Caller,
+  caller: CallSender,
   ports: ProgressPorts,
   options: CallOptions,
 ): Promise<Progress<T>> {

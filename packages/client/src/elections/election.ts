@@ -28,8 +28,8 @@ import { type CampaignOptions, checkCampaign, win } from './campaign.js';
 import { raised } from './raise-first.js';
 import { Leadership } from './leadership.js';
 import { type ElectionView, observe, type ObserveOptions } from './observe.js';
-import { run, type RunOptions } from './run-loop.js';
-import { type RunArguments, startRun } from './start-run.js';
+import { runElection, type RunOptions } from './run-election.js';
+import { type RunArguments, startRun } from '../work/start-run.js';
 
 export interface ElectionOptions extends CallOptions {
   /**
@@ -111,17 +111,14 @@ export class Election {
   }
 
   /**
-   * Runs the callback while leading, and campaigns again if leadership is lost. Resolves when
-   * `signal` aborts or the callback returns while still leading. Rejects if the callback throws an
-   * error that the loss of leadership did not cause. If nothing handles that, it ends the process.
-   * With `onError`, it campaigns again instead.
+   * Runs the callback while leading, and campaigns again after a loss or a temporary error.
+   * Resolves when `signal` aborts or the callback returns while still leading. Rejects with any
+   * other error of the callback, unless `onError` is set.
    */
   run(body: (leadership: Leadership) => unknown): Promise<void>;
   run(options: RunOptions | undefined, body: (leadership: Leadership) => unknown): Promise<void>;
   run(...args: RunArguments<RunOptions, (leadership: Leadership) => unknown>): Promise<void> {
-    return startRun(this.#core, this.name, args, (...given) =>
-      run(this.#core, this.name, ...given),
-    );
+    return startRun(this.#core, args, (...given) => runElection(this.#core, this.name, ...given));
   }
 
   /** Yields the current leader or vacancy, and then every change. */

@@ -17,7 +17,7 @@ import {
 import { guardSourcesOf, txn, type Txn, type TxnResult } from '../keys/txn.js';
 import { traceRefusal } from '../telemetry/tracing.js';
 import type { Grant } from './grant.js';
-import type { GrantView } from './grant-for-guards.js';
+import type { GrantView } from '../keys/grant-view.js';
 
 /**
  * Write methods that commit only while this leadership is current, and fail with FENCED otherwise.

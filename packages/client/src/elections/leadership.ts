@@ -6,7 +6,7 @@ import { checkChoice, checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
-import { GRANT_VIEW } from '../keys/guards.js';
+import { GRANT_VIEW } from '../keys/grant-view.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { currentHolder } from '../base/scopes.js';
@@ -25,12 +25,6 @@ export interface LeadershipEvents {
   readonly lost: LeadershipLostError;
 }
 
-/**
- * The key of the method that `@raftd/fencing` calls when a leadership is passed to one of its
- * guards. It is a global symbol, because that package does not import this one.
- */
-const GUARDED = Symbol.for('raftd.guarded');
-
 /** One period of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
   readonly #core: LeaseContext;
@@ -41,7 +35,6 @@ export class Leadership {
   constructor(core: LeaseContext, grant: Grant) {
     this.#core = core;
     this.#grant = grant;
-    Object.defineProperty(this, GUARDED, { value: () => (grant.isGuarded = true) });
     const view = viewOf(core, grant);
     Object.defineProperty(this, GRANT_VIEW, { value: view });
     this.guard = guardOf(core, grant, view);

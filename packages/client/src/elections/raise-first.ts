@@ -4,8 +4,6 @@
 /** A guard and a client can be of different releases, so this key must not change. */
 const RAISE_FIRST = Symbol.for('raftd.raise-first');
 
-const raisingLater = new WeakSet<object>();
-
 /**
  * Stores the tokens of a leadership, lock or set of locks in each database that this process has
  * protected for it. Returns undefined if there is no such database.
@@ -39,12 +37,15 @@ export async function raised<Holder extends AsyncDisposable>(
   }
 }
 
-/** Marks the body of an election that calls `raiseFirst` itself, before each piece of its work. */
-export function raisingItself<Body extends object>(body: Body): Body {
-  raisingLater.add(body);
-  return body;
-}
-
-export function raisesItself(body: object): boolean {
-  return raisingLater.has(body);
+/** Calls a body after `raiseFirst`, unless its holder has ended meanwhile. */
+export function afterRaise<T>(
+  holder: { readonly held: boolean; readonly signal: AbortSignal },
+  body: () => Promise<T> | T,
+): Promise<T> | T {
+  const raising = raiseFirst(holder);
+  if (raising === undefined) return body();
+  return raising.then(() => {
+    if (!holder.held) holder.signal.throwIfAborted();
+    return body();
+  });
 }

@@ -1,4 +1,4 @@
-import { warnProcess } from '../base/own-process.js';
+import { warnProcess } from '../process/own-process.js';
 import type { Cancel, StartKeeper } from '../base/ports.js';
 import { enclosingScopes, weakly } from '../base/scopes.js';
 import type { HeldLease } from '../leases/held-lease.js';

@@ -6,7 +6,7 @@ import { instanceOf } from '../leases/instances.js';
 import type { Granted, Renewals } from '../leases/keep-alive.js';
 import type { LeaseLoad } from '../leases/lease-load.js';
 import type { Metrics } from '../telemetry/metrics.js';
-import { warnProcess } from '../base/own-process.js';
+import { warnProcess } from '../process/own-process.js';
 import type { Cancel, KeeperThread, StartKeeper } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { Heartbeat } from './heartbeat.js';

@@ -1,8 +1,8 @@
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
-import { environmentOfProcess } from '../base/own-process.js';
+import { environmentOfProcess } from '../process/own-process.js';
 import type { KeeperThread, StartKeeper } from '../base/ports.js';
-import { ignoreAtExit } from '../base/process-exit.js';
+import { ignoreAtExit } from '../process/exit.js';
 import type { FromThread, ToThread, WorkerTask } from './messages.js';
 
 /**

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { parentPort, workerData } from 'node:worker_threads';
-import { isInitProcess, killProcess } from '../base/own-process.js';
+import { isInitProcess, killProcess } from '../process/own-process.js';
 import { SILENT } from '../base/ports.js';
 import { realPorts } from '../core/real-ports.js';
 import { prepareAbort } from './abort.js';

@@ -2,8 +2,9 @@ import type { Guard } from '@raftd/protocol';
 import { isHandle } from '../arguments/options.js';
 import { checkName, toToken } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { type Caller, command, dataCommand } from '../calls/typed-calls.js';
+import { type CallSender, command, dataCommand } from '../calls/typed-calls.js';
 import { invalidArgument } from '../base/errors.js';
+import { GRANT_VIEW, type GrantView } from './grant-view.js';
 
 /** Makes a write fail with FENCED unless this fencing token is the election's current one. */
 export interface WriteGuard {
@@ -23,11 +24,6 @@ export interface GuardInput {
 /** One token, the result of `locks()`, a job's tick, or an array of these. */
 export type GuardSource =
   GuardInput | { readonly leadership: GuardInput } | (Iterable<GuardSource> & object);
-
-/**
- * The key of the `Leadership` property that holds its `GrantView`. `@raftd/fencing` uses it too.
- */
-export const GRANT_VIEW: symbol = Symbol.for('raftd.standing');
 
 export interface Guarded {
   /**
@@ -64,7 +60,7 @@ function partsOf(source: unknown): readonly unknown[] {
   const isList = Symbol.iterator in source && !('next' in source);
   if (isList) return [...(source as Iterable<unknown>)].flatMap(partsOf);
   if ('leadership' in source && !('election' in source)) return [source.leadership];
-  return (Reflect.get(source, GRANT_VIEW) as { set?: unknown[] } | undefined)?.set ?? [source];
+  return (Reflect.get(source, GRANT_VIEW) as GrantView | undefined)?.set ?? [source];
 }
 
 function toGuard(guard: unknown): Guard {
@@ -81,7 +77,7 @@ function toGuard(guard: unknown): Guard {
  * token that has stopped being current never becomes current again.
  */
 export function readGuard(
-  caller: Caller,
+  caller: CallSender,
   options: CallOptions & Guarded,
 ): (() => Promise<unknown>) | undefined {
   const guards = isHandle(options) ? [] : toGuards(options);

@@ -10,7 +10,7 @@ import { checkFields, checkOptions, isHandle } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
-import { type Caller, command, dataCommand, query } from '../calls/typed-calls.js';
+import { type CallSender, command, dataCommand, query } from '../calls/typed-calls.js';
 import type { CallContext } from '../core/contexts.js';
 import { isTransient, mayHaveHappened } from '../base/error-classes.js';
 import { hasCode, invalidArgument, RaftdError } from '../base/errors.js';
@@ -77,7 +77,7 @@ export function toLeaseId(lease: LeaseRef | undefined): LeaseId | undefined {
 export type PutCommand = Extract<ClientCommand, { readonly type: 'put' }>;
 
 export async function get(
-  caller: Caller,
+  caller: CallSender,
   key: Bytes,
   options: GetOptions,
 ): Promise<KeyValue | undefined> {
@@ -130,7 +130,7 @@ export async function deleteRange(
 
 /** Deletes as many keys of a range as one log entry may. `more` is true if some remain. */
 export async function deletePart(
-  caller: Caller,
+  caller: CallSender,
   bounds: ByteRange,
   guards: readonly Guard[],
   call: SubmitOptions,
@@ -176,7 +176,7 @@ export async function put(
 }
 
 async function putAlways(
-  caller: Caller,
+  caller: CallSender,
   asked: PutCommand,
   call: SubmitOptions,
 ): Promise<PutResult> {
@@ -185,7 +185,7 @@ async function putAlways(
 }
 
 async function putIfAbsent(
-  caller: Caller,
+  caller: CallSender,
   { key, value, lease, guards, instances }: PutCommand,
   call: SubmitOptions,
 ): Promise<PutResult> {

@@ -2,7 +2,7 @@ import type { QueryResult, Revision } from '@raftd/protocol';
 import { toConsistency, toLimit } from '../arguments/values.js';
 import type { CallBody } from '../calls/call-body.js';
 import type { Answer, CallOptions, SubmitOptions } from '../calls/call.js';
-import type { Caller } from '../calls/typed-calls.js';
+import type { CallSender } from '../calls/typed-calls.js';
 import type { Connection } from '../calls/connection.js';
 import { mismatch, RaftdError } from '../base/errors.js';
 import { readGuard } from './guards.js';
@@ -22,10 +22,10 @@ export interface RangePage {
 }
 
 /**
- * A `Caller` that also reports which connection answered. A range's later pages must be requested
+ * A `CallSender` that also reports which connection answered. A range's later pages must be requested
  * on that connection, because only that node can continue the cursor.
  */
-export interface TracedCaller extends Caller {
+export interface TracedSender extends CallSender {
   submitTraced(
     body: CallBody,
     options: SubmitOptions,
@@ -39,7 +39,7 @@ const RESTARTS_MAX = 3;
  * the connection to the node that serves the pages is lost.
  */
 export async function* range(
-  caller: TracedCaller,
+  caller: TracedSender,
   keys: KeyRange,
   options: RangeOptions,
 ): AsyncGenerator<RangePage, void, undefined> {
@@ -60,7 +60,7 @@ export async function* range(
 
 /** Reads all pages of a range as one. Starts again up to `RESTARTS_MAX` times on CURSOR_EXPIRED. */
 export async function rangeAll(
-  caller: TracedCaller,
+  caller: TracedSender,
   keys: KeyRange,
   options: RangeOptions & SubmitOptions,
 ): Promise<RangePage> {
@@ -83,7 +83,7 @@ export async function rangeAll(
 type Page = Extract<QueryResult, { readonly type: 'range' }>;
 
 async function nextPage(
-  caller: Caller,
+  caller: CallSender,
   cursor: string,
   via: Connection | undefined,
   options: CallOptions,

@@ -7,7 +7,7 @@ import {
 } from '@raftd/protocol';
 import { checkLeaseId } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { type Caller, command, dataCommand, query } from '../calls/typed-calls.js';
+import { type CallSender, command, dataCommand, query } from '../calls/typed-calls.js';
 import { RaftdError } from '../base/errors.js';
 import type { GrantedLease } from './lease-commands.js';
 
@@ -28,13 +28,13 @@ const REMEMBERED_MAX = 10_000;
 
 /** Implements `renewLease`, for leases that the client does not renew by itself. */
 export class RenewalsById {
-  readonly #caller: Caller;
+  readonly #caller: CallSender;
   /** The last attempt number of each lease. Another client may have used a higher one since. */
   readonly #lastAttempts = new Map<LeaseId, number>();
   /** The renewals that will be sent as one command. */
   #batch: Batch | undefined;
 
-  constructor(caller: Caller) {
+  constructor(caller: CallSender) {
     this.#caller = caller;
   }
 

@@ -4,9 +4,14 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { howWorkEnds, thrown } from '../base/endings.js';
 import { isStuck } from '../base/error-classes.js';
-import { afterBody, type BodyState, invalidArgument, RaftdError } from '../base/errors.js';
+import {
+  afterBody,
+  type BodyState,
+  invalidArgument,
+  type LeadershipLostError,
+  RaftdError,
+} from '../base/errors.js';
 import { runAsHolder } from '../base/scopes.js';
 import {
   campaign,
@@ -15,11 +20,12 @@ import {
   type GrantOptions,
   win,
 } from '../elections/campaign.js';
-import { checkKillSwitch } from '../elections/kill-switch.js';
+import { checkKillSwitch } from '../work/kill-switch.js';
+import type { Grant } from '../elections/grant.js';
 import { Leadership } from '../elections/leadership.js';
-import { raised, raiseFirst } from '../elections/raise-first.js';
-import { type RunArguments, startRun } from '../elections/start-run.js';
-import { work, type WorkEnd, type WorkOptions } from '../elections/run-body.js';
+import { afterRaise, raised } from '../elections/raise-first.js';
+import { type RunArguments, startRun } from '../work/start-run.js';
+import { runOnce, type WorkOptions } from '../work/run-once.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
   /** Takes a read lock. It queues behind any writer that is already waiting. Default: false. */
@@ -83,7 +89,7 @@ export class Lock {
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions | undefined, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
-    return startRun(this.#core, this.name, args, (options, body) => this.#run(options, body));
+    return startRun(this.#core, args, (options, body) => this.#run(options, body));
   }
 
   async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
@@ -93,40 +99,52 @@ export class Lock {
 }
 
 /** Implements `Lock.run` and `Semaphore.run`. */
-export async function runLocked<T>(
+export function runLocked<T>(
   core: LeaseContext,
   name: string,
   options: LockRunOptions,
   body: LockBody<T>,
 ): Promise<T> {
+  return runHolding(core, options, body, async () => {
+    const grant = await campaign(core, name, toCampaign(core, name, options));
+    const held = new HeldLock(core, grant);
+    return { grants: [grant], locks: [held], held };
+  });
+}
+
+/** One or several locks, and the object that stands for them in the body. */
+interface Taken<Held> {
+  readonly grants: readonly Grant[];
+  readonly locks: readonly HeldLock[];
+  readonly held: Held;
+}
+
+/** Takes locks, runs the body once, and returns its value or throws what `run()` rejects with. */
+export async function runHolding<Held extends Pick<HeldLock, 'held' | 'signal'>, T>(
+  core: LeaseContext,
+  options: LockRunOptions,
+  body: (held: Held) => Promise<T> | T,
+  take: () => Promise<Taken<Held>>,
+): Promise<T> {
   checkFunction('body', body);
   checkKillSwitch(core, options);
   let state: BodyState = 'not-started';
   try {
-    const grant = await campaign(core, name, toCampaign(core, name, options));
-    const lock = new HeldLock(core, grant);
+    const { grants, locks, held } = await take();
     const call = (): Promise<T> | T => {
-      grant.assertAlive();
       state = 'threw';
-      return runAsHolder(core.origin, grant, [lock], () => body(lock));
+      return runAsHolder(core.origin, grants[0] as Grant, locks, () => body(held));
     };
-    const start = (): Promise<T> | T => raiseFirst(lock)?.then(call) ?? call();
-    const end = await work(core, grant, options, start);
+    const end = await runOnce(core, grants, options, () => afterRaise(held, call));
     if (end.type === 'returned') state = 'returned';
-    return valueOf(end);
+    if (end.type === 'threw' && end.body !== 'aborted') throw end.error;
+    if (end.type === 'returned' && end.loss === undefined) return end.value;
+    // Of several locks, the signal names the one that ended first.
+    const loss = held.signal.reason as LeadershipLostError;
+    throw loss.reason === 'aborted' ? loss.cause : loss;
   } catch (error) {
     throw withBodyState(error, state, options.signal);
   }
-}
-
-/** Returns the callback's value, or throws what `run()` rejects with. */
-export function valueOf<T>(end: WorkEnd<T>): T {
-  const { loss } = end;
-  const body = end.type === 'threw' ? thrown(end.error, loss) : end.type;
-  const { next } = howWorkEnds({ kind: 'lock', body, stop: loss?.reason });
-  if (next === 'resolve') return (end as { readonly value: T }).value;
-  if (end.type === 'threw' && body !== 'aborted') throw end.error;
-  throw loss?.reason === 'aborted' ? loss.cause : loss;
 }
 
 /**

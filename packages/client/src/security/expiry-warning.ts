@@ -1,5 +1,5 @@
 import { DailyReminders, describeExpiry, expiresSoon, type Validity } from '@raftd/transport';
-import { warnProcess } from '../base/own-process.js';
+import { warnProcess } from '../process/own-process.js';
 import type { Cancel } from '../base/ports.js';
 import type { RealPorts } from '../core/real-ports.js';
 

@@ -4,7 +4,7 @@
 
 import type { ElectionRecord } from '@raftd/protocol';
 import { query } from '../calls/typed-calls.js';
-import type { CountChange } from '../elections/grant-for-guards.js';
+import type { CountChange } from '../keys/grant-view.js';
 import type { Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { OnceWarning } from '../warnings/warn-once.js';

@@ -69,7 +69,7 @@ export interface ClientMetrics {
 }
 
 /** The part of a leadership or lock that `Metrics` reads. */
-interface Grant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
+interface MeasuredGrant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
   readonly facts: Pick<LeadershipMetrics, 'election' | 'candidate' | 'token'>;
   readonly lossReason: LossReason | undefined;
   onChange(listener: () => void): () => void;
@@ -80,7 +80,7 @@ const HELD: readonly LeadershipState[] = ['leading', 'suspect'];
 /** Collects one client's counters, and tracks its held leaderships and waiting campaigns. */
 export class Metrics {
   readonly #clock: Clock;
-  readonly #held = new Registry<Grant>();
+  readonly #held = new Registry<MeasuredGrant>();
   readonly #waiting = new Registry<WaitingCampaign>();
   /** The number of leaderships and locks that have ended, by reason. */
   readonly #ended: Partial<Record<LossReason, number>> = {};
@@ -141,7 +141,7 @@ export class Metrics {
   }
 
   /** Counts a newly won leadership or lock, and records its state changes until it ends. */
-  follow(grant: Grant, acquireMs: number): void {
+  follow(grant: MeasuredGrant, acquireMs: number): void {
     this.#acquired += 1;
     this.#acquireMs = acquireMs;
     const remove = this.#held.add(grant);

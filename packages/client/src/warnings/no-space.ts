@@ -1,5 +1,5 @@
 import { RaftdError } from '../base/errors.js';
-import { warnProcess } from '../base/own-process.js';
+import { warnProcess } from '../process/own-process.js';
 import type { Clock } from '../base/ports.js';
 
 const REPEAT_MS = 60_000;

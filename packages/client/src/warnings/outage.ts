@@ -1,4 +1,4 @@
-import { warnProcess } from '../base/own-process.js';
+import { warnProcess } from '../process/own-process.js';
 import type { Cancel, ClientPorts } from '../base/ports.js';
 
 /** Work that waits through an outage, so that no error tells the program of it. */

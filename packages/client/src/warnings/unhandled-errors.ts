@@ -3,7 +3,7 @@
 import { isPromise } from 'node:util/types';
 import { errorFields, framesOf } from '../base/error-text.js';
 import { isCausedByAbort } from '../base/abort-errors.js';
-import { warnProcess, warnProcessNow } from '../base/own-process.js';
+import { warnProcess, warnProcessNow } from '../process/own-process.js';
 import type { ClientPorts, Clock, Logger } from '../base/ports.js';
 
 type Ports = Pick<ClientPorts, 'clock' | 'log'>;

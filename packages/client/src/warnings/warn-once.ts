@@ -1,4 +1,4 @@
-import { warnProcess } from '../base/own-process.js';
+import { warnProcess } from '../process/own-process.js';
 import type { Logger } from '../base/ports.js';
 
 /** Limits the warnings of each code, in case a program uses arbitrary data as names. */

@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import type { Client } from '../../src/api/client.js';
 import { connect } from '../../src/api/connect.js';
 import type { WriteGuard } from '../../src/keys/guards.js';
-import type { RunOptions } from '../../src/elections/run-loop.js';
+import type { RunOptions } from '../../src/elections/run-election.js';
 import type { TxnCompare } from '../../src/keys/txn.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';

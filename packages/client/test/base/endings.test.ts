@@ -2,73 +2,56 @@ import { describe, expect, test } from 'vitest';
 import { exitOf, howWorkEnds, thrown } from '../../src/base/endings.js';
 import { LeadershipLostError, RaftdError } from '../../src/base/errors.js';
 
-const KINDS = ['election', 'lock', 'group', 'shard', 'job'];
+const KINDS = ['election', 'group', 'shard', 'job'];
 
 /** A row has a cell for each of `KINDS`. `=` repeats the one before it, and `-` cannot occur. */
 const TABLE = [
-  [{ body: 'returned' }, 'resolve release | = | = | go-on keep | ='],
-  [{ body: 'threw' }, 'reject release | = | = | = | fail keep'],
-  [{ body: 'threw', hasOnError: true }, 'report release | - | - | report keep | fail keep'],
-  [{ body: 'threw', isUnhandled: true }, 'reject revoke crash | - | - | - | -'],
-  [{ body: 'threw', isUnhandled: true, followsCrash: true }, 'reject expire crash | - | - | - | -'],
-  [{ body: 'threw', isUnhandled: true, sharesLease: true }, 'reject release crash | - | - | - | -'],
-  [{ body: 'in-doubt' }, 'run-again release | reject release | = | run-again release | ='],
-  [{ body: 'blocked' }, 'warn release | reject release | = | warn release | report keep'],
-  [{ body: 'unavailable' }, 'reject release | = | = | = | report keep'],
-  [{ body: 'unavailable', isUnhandled: true }, 'warn release | - | - | - | -'],
-  [
-    { body: 'returned', stop: 'expired' },
-    'run-again release | reject release | run-again release | = | go-on release',
-  ],
-  [
-    { body: 'aborted', stop: 'expired' },
-    'run-again release | reject release | run-again release | = | =',
-  ],
-  [{ body: 'threw', stop: 'expired' }, 'reject release | = | warn release | = | ='],
-  [{ body: 'threw', stop: 'expired', isUnhandled: true }, 'warn release | - | - | - | -'],
+  [{ body: 'returned' }, 'resolve release | = | go-on keep | ='],
+  [{ body: 'threw' }, 'reject revoke crash | reject release | = | fail keep'],
+  [{ body: 'threw', hasOnError: true }, 'report release | - | report keep | fail keep'],
+  [{ body: 'threw', followsCrash: true }, 'reject expire crash | - | - | -'],
+  [{ body: 'threw', sharesLease: true }, 'reject release crash | - | - | -'],
+  [{ body: 'in-doubt' }, 'run-again release | reject release | run-again release | ='],
+  [{ body: 'blocked' }, 'warn release | reject release | warn release | report keep'],
+  [{ body: 'unavailable' }, 'warn release | reject release | warn release | report keep'],
+  [{ body: 'unavailable', stop: 'aborted' }, 'reject release | warn release | = | ='],
+  [{ body: 'returned', stop: 'expired' }, 'run-again release | = | = | go-on release'],
+  [{ body: 'aborted', stop: 'expired' }, 'run-again release | = | = | ='],
+  [{ body: 'threw', stop: 'expired' }, 'warn release | = | = | ='],
   [
     { body: 'aborted', stop: 'resigned' },
-    'run-again release | reject release | resolve release | run-again release | =',
+    'run-again release | resolve release | run-again release | =',
   ],
-  [
-    { body: 'aborted', stop: 'aborted' },
-    'run-again release | reject release | run-again release | = | =',
-  ],
-  [{ body: 'threw', stop: 'aborted' }, 'reject release | = | warn release | = | ='],
+  [{ body: 'aborted', stop: 'aborted' }, 'run-again release | = | = | ='],
+  [{ body: 'threw', stop: 'aborted' }, 'reject release | warn release | = | ='],
   [
     { body: 'aborted', stop: 'aborted', exit: 'orderly', followsCrash: true },
-    'run-again release | reject release | run-again release | = | =',
+    'run-again release | = | = | =',
   ],
-  [
-    { body: 'aborted', stop: 'aborted', exit: 'crash' },
-    'run-again revoke crash | reject release crash | run-again revoke crash | = | =',
-  ],
+  [{ body: 'aborted', stop: 'aborted', exit: 'crash' }, 'run-again revoke crash | = | = | ='],
   [
     { body: 'aborted', stop: 'closed', exit: 'crash', followsCrash: true },
-    'run-again expire crash | reject release crash | run-again expire crash | = | =',
+    'run-again expire crash | = | = | =',
   ],
   // The process may yet survive its error, and the other work on the lease goes on.
   [
     { body: 'aborted', stop: 'aborted', exit: 'crash', followsCrash: true, sharesLease: true },
-    'run-again release crash | - | - | run-again release crash | =',
+    'run-again release crash | - | run-again release crash | =',
   ],
-  [
-    { body: 'returned', exit: 'crash', followsCrash: true },
-    'resolve release | = | = | go-on keep | =',
-  ],
-  [{ body: 'stuck', stop: 'aborted' }, 'reject expire | = | = | = | ='],
+  [{ body: 'returned', exit: 'crash', followsCrash: true }, 'resolve release | = | go-on keep | ='],
+  [{ body: 'stuck', stop: 'aborted' }, 'reject expire | = | = | ='],
   [
     { body: 'returned', stop: 'stuck' },
-    'run-again release | reject release | run-again expire | run-again release | go-on release',
+    'run-again release | run-again expire | run-again release | go-on release',
   ],
 ];
 
 /** The call gets no result if the process exits, so these cells leave that out. */
 const EXITS = [
-  [{ exit: 'orderly' }, 'release | = | = | = | ='],
-  [{ exit: 'orderly', followsCrash: true }, 'release | = | = | = | ='],
-  [{ exit: 'crash' }, 'revoke crash | release crash | revoke crash | = | ='],
-  [{ exit: 'crash', followsCrash: true }, 'expire crash | release crash | - | expire crash | ='],
+  [{ exit: 'orderly' }, 'release | = | = | ='],
+  [{ exit: 'orderly', followsCrash: true }, 'release | = | = | ='],
+  [{ exit: 'crash' }, 'revoke crash | = | = | ='],
+  [{ exit: 'crash', followsCrash: true }, 'expire crash | - | expire crash | ='],
 ];
 
 function check(facts, row, fields) {

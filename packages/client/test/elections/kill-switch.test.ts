@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../../src/api/client.js';
 import { connectWith } from '../../src/api/connect-with.js';
 import { holdMs } from '../../src/leases/deadline.js';
-import type { RunOptions } from '../../src/elections/run-loop.js';
+import type { RunOptions } from '../../src/elections/run-election.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { TTL } from '../harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';

@@ -2,13 +2,13 @@ import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../../src/api/client.js';
 import type { Leadership } from '../../src/elections/leadership.js';
-import type { RunBody, RunOptions } from '../../src/elections/run-loop.js';
+import type { RunBody, RunOptions } from '../../src/elections/run-election.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { TTL } from '../harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
-captureWarnings('RAFTD_RETURNED_AT_ONCE');
+captureWarnings('RAFTD_RETURNED_AT_ONCE', 'RAFTD_UNHANDLED_ERROR');
 
 let world: World;
 let cluster: FakeCluster;
@@ -167,7 +167,7 @@ describe('run', () => {
     expect(leader()).toBeUndefined();
   });
 
-  it("rejects with the body's own error also when leadership was lost meanwhile", async () => {
+  it("logs the body's own error and campaigns again if leadership was lost meanwhile", async () => {
     const own = new Error('the ledger is gone');
     const running = run(async (leadership) => {
       await aborted(leadership);
@@ -176,7 +176,8 @@ describe('run', () => {
     await world.advance(20);
     evict();
     await world.advance(50);
-    expect(running.now).toEqual({ state: 'rejected', error: own });
+    expect([running.now.state, leader()?.token]).toEqual(['pending', 102n]);
+    expect(world.logged).toContainEqual(expect.objectContaining({ err: own }));
   });
 
   it.each(['assertHeld', 'throwIfAborted', 'AbortError'])(

@@ -84,21 +84,23 @@ describe.each(Object.entries(CALLS))('%s that nothing awaits', (kind, start) => 
       expect(fatal).toEqual([]);
     }));
 
-  test('leaves the end to a shutdown that follows the loss, unless it runs shards', () =>
+  test('is still stuck if a shutdown follows the loss, unless it is a group or job', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       const old = await replaced(cluster, () => cluster.advance(60_000));
       await cluster.advance(1_000);
       await old.shutdown({ timeoutMs: 120_000 });
       await cluster.advance(60_000);
-      expect(fatal).toEqual(kind === 'shards' ? ['stuck'] : []);
+      expect(fatal).toEqual(kind === 'group' || kind === 'job' ? [] : ['stuck']);
     }));
 });
 
-test('a lock that is held beyond maxHoldMs does not end the process', () =>
+test('a lock that is held beyond maxHoldMs and ignores its signal is stuck', () =>
   withTestCluster(ONE_NODE, async (cluster) => {
     void (await cluster.connect()).lock('x').run({ maxHoldMs: 1_000 }, never);
-    await cluster.advance(60_000);
+    await cluster.advance(30_000);
     expect(fatal).toEqual([]);
+    await cluster.advance(2_000);
+    expect(fatal).toEqual(['stuck']);
   }));
 
 test('shards keep a stuckAfterMs above that of a group', () =>

@@ -11,9 +11,9 @@ import {
 } from '@raftd/jobs';
 import { type EndingFacts, howWorkEnds, isInvoluntary, isRequested } from '../../base/endings.js';
 import { ownFrameOf } from '../../base/error-text.js';
-import { withoutSecrets } from '../../base/secrets.js';
+import { withoutSecrets } from '../../security/secrets.js';
 import { hasCode } from '../../base/errors.js';
-import { viewIn } from '../../elections/grant-for-guards.js';
+import { viewIn } from '../../keys/grant-view.js';
 import type { KeptAttempt } from '../../keep-alive-thread/attempt-keep-alive.js';
 import { whenAborted } from '../../time/waiting.js';
 import { isInside } from '../../base/scopes.js';

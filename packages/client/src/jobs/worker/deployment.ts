@@ -2,9 +2,9 @@
 // child processes, or the program closes a pool or browser that the job uses.
 
 import { errorFields } from '../../base/error-text.js';
-import { withoutSecrets } from '../../base/secrets.js';
+import { withoutSecrets } from '../../security/secrets.js';
 import type { Cancel } from '../../base/ports.js';
-import { handlesStopSignal, onStopSignal } from '../../base/stop-signals.js';
+import { handlesStopSignal, onStopSignal } from '../../process/stop-signals.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
 import { pause } from '../../time/waiting.js';
 import { reportErrorNow } from '../../warnings/unhandled-errors.js';

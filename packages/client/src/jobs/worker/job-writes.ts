@@ -3,7 +3,7 @@
 // chosen to go on without it.
 
 import { WatchedPromise } from '../../base/watched-promise.js';
-import { type GrantView, viewIn } from '../../elections/grant-for-guards.js';
+import { type GrantView, viewIn } from '../../keys/grant-view.js';
 import type { Leadership } from '../../elections/leadership.js';
 
 /** Follows the guarded writes of a leadership while a job's function runs. */

@@ -1,8 +1,8 @@
 import { ambiguities, Calendar, refuseUnclear, type RunCause } from '@raftd/jobs';
 import { checkFunction, checkName } from '../../arguments/values.js';
 import type { Leadership } from '../../elections/leadership.js';
-import type { RunOptions } from '../../elections/run-loop.js';
-import { warnProcess } from '../../base/own-process.js';
+import type { RunOptions } from '../../elections/run-election.js';
+import { warnProcess } from '../../process/own-process.js';
 import { callListener } from '../../warnings/unhandled-errors.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
 import { errorFields, framesOf } from '../../base/error-text.js';

@@ -2,17 +2,16 @@ import { iso, type RunStart } from '@raftd/jobs';
 import { isUnanswered } from '../../base/error-classes.js';
 import { howWorkEnds, isRequested, thrown } from '../../base/endings.js';
 import { RaftdError } from '../../base/errors.js';
-import type { Cancel } from '../../base/ports.js';
 import { noteChecksOf, stopChecksOf } from '../../base/stop-checks.js';
 import { raiseFirst } from '../../elections/raise-first.js';
 import { type TracedOperation, tracedOutcome } from '../../telemetry/tracing.js';
 import { whenAborted } from '../../time/waiting.js';
 import { reportError } from '../../warnings/unhandled-errors.js';
+import { RunningBody, STUCK_AFTER_MS } from '../../work/running-body.js';
 import { JobWrites } from './job-writes.js';
 import type { LeaderContext } from './leader-context.js';
 import type { Tick } from './options.js';
 
-const STUCK_AFTER_MS = 30_000;
 /**
  * A job that keeps running after its leadership is lost is abandoned this long before
  * `stuckAfterMs` has passed. After `stuckAfterMs`, `election.run()` would fail and end the worker.
@@ -96,38 +95,32 @@ export class Attempts {
         return controller.signal;
       },
     };
-    const timeouts: Cancel[] = [];
     deployment.beginAttempt();
+    const running = new RunningBody<AttemptEnd>(timers);
     let cut: AttemptEnd | undefined;
-    const end = await new Promise<AttemptEnd>((resolve) => {
-      this.#cutShort = (type, error) => {
-        if (cut !== undefined || !leadership.held) return;
-        cut = { type, error, tick };
-        const abandon = (): void => resolve({ type, error, tick, abandoned: working });
-        timeouts.push(timers.after(stuckAfterMs, abandon, { ref: true }));
-        controller.abort(error);
-      };
-      const limit = (): void => {
-        if (runTimeoutMs === undefined) return;
-        const message = `the run took longer than ${runTimeoutMs} ms`;
-        const timeOut = (): void =>
-          this.#cutShort?.('timed-out', new RaftdError('TIMEOUT', message));
-        timeouts.push(timers.after(runTimeoutMs, timeOut, { ref: false }));
-      };
-      const working = this.#call(tick, limit);
-      void working.then((called) => resolve(cut ?? called));
-      // Abandon a stuck job before `election.run()` fails as stuck, which would end the worker.
-      const onLost = (): void => {
-        if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;
-        const error: unknown = leadership.signal.reason;
-        const abandon = (): void => resolve({ type: 'stopped', error, tick, abandoned: working });
-        const delayMs = Math.max(0, stuckAfterMs - ABANDON_EARLIER_MS);
-        timeouts.push(timers.after(delayMs, abandon, { ref: true }));
-      };
-      timeouts.push(whenAborted(leadership.signal, onLost));
-    });
-    this.#cutShort = undefined;
-    for (const cancel of timeouts) cancel();
+    this.#cutShort = (type, error) => {
+      if (cut !== undefined || !leadership.held) return;
+      cut = { type, error, tick };
+      running.limit(stuckAfterMs);
+      controller.abort(error);
+    };
+    running.defer(() => (this.#cutShort = undefined));
+    const limit = (): void => {
+      if (runTimeoutMs === undefined) return;
+      const message = `the run took longer than ${runTimeoutMs} ms`;
+      const timeOut = (): void => this.#cutShort?.('timed-out', new RaftdError('TIMEOUT', message));
+      running.defer(timers.after(runTimeoutMs, timeOut, { ref: false }));
+    };
+    const working = this.#call(tick, limit);
+    // Abandon a stuck job before `election.run()` fails as stuck, which would end the worker.
+    const onLost = (): void => {
+      if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;
+      running.limit(Math.max(0, stuckAfterMs - ABANDON_EARLIER_MS));
+    };
+    running.defer(whenAborted(leadership.signal, onLost));
+    if ((await running.follow(working)) === 'stuck')
+      return { ...(cut ?? { type: 'stopped', error: leadership.loss, tick }), abandoned: working };
+    const end = cut ?? (await working);
     if (end.type !== 'failed') return end;
     const isDeployed = await deployment.explains(plan.name, end.error, leadership.signal);
     return isDeployed ? { type: 'stopped', error: leadership.loss, tick } : end;

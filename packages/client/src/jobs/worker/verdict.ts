@@ -3,7 +3,7 @@
 import type { JobRequest, JobRun, Unfinished } from '@raftd/jobs';
 import type { Ending } from '../../base/endings.js';
 import { errorFields } from '../../base/error-text.js';
-import { withoutSecrets } from '../../base/secrets.js';
+import { withoutSecrets } from '../../security/secrets.js';
 import type { AttemptEnd } from './run-attempt.js';
 import type { Plan } from './options.js';
 

@@ -1,7 +1,7 @@
 // Finds the intervals that a function starts. No runtime tells who has started a timer, so this
 // wraps the global function during the call.
 
-import { countTimers } from '../base/own-process.js';
+import { countTimers } from '../process/own-process.js';
 
 type Interval = ReturnType<typeof setInterval>;
 

@@ -1,8 +1,8 @@
 // A listener disables the default action of its signal, which is to end the process. So raftd
 // listens to a signal only while the program does.
 
-import type { Cancel } from './ports.js';
-import { shared } from './scopes.js';
+import type { Cancel } from '../base/ports.js';
+import { shared } from '../base/scopes.js';
 
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 type StopSignal = (typeof STOP_SIGNALS)[number];

@@ -1,7 +1,7 @@
 import type { LeaseContext } from '../core/contexts.js';
 import { invalidArgument } from '../base/errors.js';
 import { type Cancel, timerDelayMs } from '../base/ports.js';
-import type { Grant } from './grant.js';
+import type { Grant } from '../elections/grant.js';
 
 /** What to do if a `run()` callback keeps running after its leadership or lock has ended. */
 export type StuckPolicy = 'leave-to-expire' | 'exit';

@@ -1,6 +1,6 @@
 import { isTraced, type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
-import type { Grant } from './grant.js';
+import type { Grant } from '../elections/grant.js';
 import { isInvoluntary } from '../base/endings.js';
 
 /**

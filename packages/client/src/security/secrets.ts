@@ -1,7 +1,7 @@
 // Hides secrets in text that is stored in the cluster, where operators and backups can read it.
 
 import { unescape } from 'node:querystring';
-import { environmentOfProcess } from './own-process.js';
+import { environmentOfProcess } from '../process/own-process.js';
 
 const HIDDEN = '***';
 

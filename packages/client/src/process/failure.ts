@@ -3,9 +3,9 @@
 // error counts as a crash, unless a signal asked for the stop.
 
 import { performance } from 'node:perf_hooks';
-import { exitOf } from './endings.js';
-import { errorFields } from './error-text.js';
-import type { Cancel } from './ports.js';
+import { exitOf } from '../base/endings.js';
+import { errorFields } from '../base/error-text.js';
+import type { Cancel } from '../base/ports.js';
 import { onStopSignal } from './stop-signals.js';
 
 /** A process that runs this long after an error has survived it. Shutdown libraries end sooner. */

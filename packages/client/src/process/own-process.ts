@@ -1,7 +1,7 @@
-/** In the client, only this module, `process-*.ts` and `stop-signals.ts` use `process`. */
+/** In the client, only this folder uses `process`. */
 
 import { printableLines } from '@raftd/protocol';
-import type { Environment } from './environment.js';
+import type { Environment } from '../base/environment.js';
 
 /** The exit code after losing a leadership or lock. `raftctl elect` uses the same code. */
 const EXIT_GRANT_LOST = 120;

@@ -1,9 +1,9 @@
 import type { ClientRequest, LeaseId } from '@raftd/protocol';
 import { Registry } from '@raftd/queues';
-import { exitOf, type EndingFacts } from './endings.js';
+import { exitOf, type EndingFacts } from '../base/endings.js';
 import { warnProcessNow } from './own-process.js';
-import type { Cancel, Logger } from './ports.js';
-import { whyProcessFails } from './process-failure.js';
+import type { Cancel, Logger } from '../base/ports.js';
+import { whyProcessFails } from './failure.js';
 
 /** The `cause` of a grant that ends because its process exits. */
 export const EXITING: Error = new Error('the process is exiting');

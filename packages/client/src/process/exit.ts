@@ -6,8 +6,8 @@ import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { isMainThread, type Worker } from 'node:worker_threads';
 import { EXITING } from './holdings.js';
-import type { Cancel } from './ports.js';
-import { watchUncaughtErrors } from './process-failure.js';
+import type { Cancel } from '../base/ports.js';
+import { watchUncaughtErrors } from './failure.js';
 
 export interface ExitingClient {
   /** Whether a user's callback is running under a grant. */
