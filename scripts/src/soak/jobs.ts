@@ -10,6 +10,7 @@ export interface SoakJob {
 const SIM = [
   '--single-threaded',
   '--disable-warning=RAFTD_LEASES_EXPIRING',
+  '--disable-warning=RAFTD_RETURNED_AT_ONCE',
   'sim/dist/cli/main.js',
 ];
 const IS_LARGE = process.env['RAFTD_LARGE_SCOPES'] === '1';

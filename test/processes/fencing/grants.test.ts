@@ -23,7 +23,7 @@ test('the grant in the environment of raftctl elect fences an earlier Leadership
 
 test.each([
   ['a guard and an eviction', true, 'evict', 'again'],
-  ['an eviction without a guard', false, 'evict', 'connection closed'],
+  ['an eviction without a guard', false, 'evict', 'again'],
   ['a guard and no loss', true, 'none', 'connection closed'],
   ['a guard and a stop', true, 'abort', 'connection closed'],
 ])('an error in run() after %s', async (name, isGuarded, loss, expected) => {

@@ -460,20 +460,19 @@ describe('from the packed package', { concurrent: true }, () => {
   });
 
   const [CONSUMER, SOCKET_WAIT] = codeOf(docsPage('guides/elections', 'Start and stop a service'));
+  const WAITING = `const socket = new EventTarget(); try { ${SOCKET_WAIT} } finally { await $1; }`;
 
   test.for([
     ['service', CONSUMER],
-    [
-      'socket',
-      CONSUMER.replace(/if \(!signal.*/, `const socket = new EventTarget();${SOCKET_WAIT}`),
-    ],
+    ['socket', CONSUMER.replace(/return \(\) => (.*);/, WAITING)],
   ])(
     'the %s of the elections guide stops after an abort during its start',
     async ([, code], context) => {
       await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
       await using client = await connect(cluster.endpoints);
       // Each start lasts until the abort. The test waits for the line that this prints.
-      const slow = code
+      const slow = `import { once } from 'node:events';\n${code}`
+        .replace('async () => {', 'async ({ signal }) => {')
         .replaceAll('startConsumer()', 'startConsumer(signal)')
         .replace('await sleep(100)', "console.log('starting'); await once(signal, 'abort')");
       const env = { RAFTD_ENDPOINTS: cluster.endpoints };

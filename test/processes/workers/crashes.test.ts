@@ -381,7 +381,7 @@ test.for([
 
 /** Listens to the stop signals, as a second copy of raftd in the program does. */
 const SECOND_COPY = `
-  (await import('${new URL('base/stop-signals.js?copy', CLIENT)}')).onStopSignal(Date);`;
+  (await import('${new URL('process/stop-signals.js?copy', CLIENT)}')).onStopSignal(Date);`;
 
 test('two copies of raftd let close-with-grace replace its listeners', async () => {
   const action = `{ await promisify(exec)('true'); ${SIGTERM}; }`;

@@ -114,7 +114,13 @@ const abortBy = (cause) =>
   `const sent = request(signal); await client.get(name); ${cause}; await sent`;
 
 const EVENTS = {
-  'The body returns': { body: "if (kind === 'Shard') setTimeout(report, 2000, 'Goes on')" },
+  'The body returns anything else': {
+    body: "if (kind === 'Shard') setTimeout(report, 2000, 'Goes on')",
+  },
+  'The body returns a function or disposable object': {
+    body: `if (kind === 'Election' || kind === 'Shard') setTimeout(report, 2000, 'Goes on');
+      return () => report('Stops')`,
+  },
   'The body throws': { body: 'throw own' },
   'The body throws, and `onError` is set': { body: 'throw own', option: 'onError: () => {}' },
   'The body throws, soon after the previous holder crashed': {
@@ -215,7 +221,7 @@ async function tokensOf(kind, name) {
 }
 
 test('the table has these rows and columns', () => {
-  expect(ROWS.map(([row]) => row).sort()).toEqual(Object.keys(EVENTS).sort());
+  expect(new Set(ROWS.map(([row]) => row))).toEqual(new Set(Object.keys(EVENTS)));
   expect(KINDS).toEqual(Object.keys(CALLS));
 });
 

@@ -54,6 +54,18 @@ describe('a process that exits aborts its bodies', () => {
   });
 });
 
+test.for([
+  ['a function', "{ later(() => exit(0)); return () => console.log('stopped'); }"],
+  [
+    'an interval',
+    `{ const timer = setInterval(() => client.shutdown().then(() => console.log('stopped')), 1500);
+       return timer; }`,
+  ],
+])('a body that has returned %s is stopped at the end of its process', async ([, body]) => {
+  const { code, stdout, stderr } = await runWorker(`await lead(() => ${body});`);
+  expect([code, stdout, stderr]).toEqual([0, 'stopped\n', '']);
+});
+
 describe('a process that exits ends the grants of its bodies', () => {
   test.for([
     ['a lock', 'client.lock(name).run({ ttlMs }, crash)'],
@@ -344,6 +356,7 @@ describe('a job whose process exits during each attempt', () => {
 describe('crashes in a row', () => {
   test.for([
     ['an election', 'await lead(crash);', ''],
+    ['an awaited run()', "await lead(() => { throw new Error('crash'); });", ''],
     ['an unhandled run()', "void lead(() => { throw new Error('crash'); });", ''],
     ['a job', "await client.schedule(name, { cron: '@every 1s', ttlMs }, crash);", ''],
     ['a shard', 'await client.shards(name, { count: 1, ttlMs }, crash);', '/0'],
@@ -364,7 +377,11 @@ describe('crashes in a row', () => {
       while (!(await client.get('schedule/' + name)));
       exit(0);`,
     ],
-    ['a handled error', 'await lead(() => Promise.reject()).catch(() => client.close());'],
+    [
+      'an error that onError takes',
+      `const onError = () => client.shutdown();
+      await client.election(name).run({ ttlMs, onError }, () => Promise.reject());`,
+    ],
   ])('%s after a crash hands over, and so does the next crash', async ([, source]) => {
     const name = newName();
     for (const next of ['await lead(crash);', source, 'await lead(crash);']) {

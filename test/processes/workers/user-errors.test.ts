@@ -246,7 +246,10 @@ test('warnings are limited for a minute, and then start again', () =>
     const client = await cluster.connect();
     const failInListener = (account) =>
       client.lock(`account/${account}`).run((lock) => {
-        const unlisten = lock.onChange(() => (unlisten(), decline()));
+        const unlisten = lock.onChange(() => {
+          unlisten();
+          throw new Error('declined');
+        });
       });
     for (let at = 0; at < 60; at += 1) void failInListener(at >> 1);
     await cluster.advance(61_000);

@@ -112,8 +112,9 @@ export class Election {
 
   /**
    * Runs the callback while leading, and campaigns again after a loss or a temporary error.
-   * Resolves when `signal` aborts or the callback returns while still leading. Rejects with any
-   * other error of the callback, unless `onError` is set.
+   * If the callback returns a function or a disposable object, the worker keeps leading, and calls
+   * that when the leadership's signal aborts. Resolves when `signal` aborts, or when the callback
+   * returns anything else while leading. Rejects with other errors, unless `onError` is set.
    */
   run(body: (leadership: Leadership) => unknown): Promise<void>;
   run(options: RunOptions | undefined, body: (leadership: Leadership) => unknown): Promise<void>;

@@ -10,8 +10,9 @@ import { eitherSignal, pause } from '../time/waiting.js';
 import { enterLoop } from '../warnings/self-wait.js';
 import { warnOfError } from '../warnings/unhandled-errors.js';
 import { checkKillSwitch } from '../work/kill-switch.js';
-import { runLastingBody } from '../work/lasting-body.js';
+import { runLastingBody, warnOfReturn } from '../work/lasting-body.js';
 import { isOwnBody } from '../work/own-body.js';
+import { stopAtAbort } from '../work/returned-stop.js';
 import { runLoop, type Turn } from '../work/run-loop.js';
 import { runOnce, type WorkOptions } from '../work/run-once.js';
 import {
@@ -114,6 +115,8 @@ export async function runElection(
     const end = await runOnce(core, [grant], options, () => lead(core, grant, body), handOver);
     const { next } = handOver;
     reclaims = handOver.isReclaimable ? grant : undefined;
+    if (next === 'resolve' && !isOwnBody(body))
+      warnOfReturn(core, { kind: 'election', name: election });
     if (next === 'run-again' || next === 'warn') {
       shortLived = ports.clock.monotonicMs() - wonAtMs < grant.lease.ttlMs ? shortLived + 1 : 0;
       // Back off only after two or more leaderships in a row that each lasted less than the TTL.
@@ -122,12 +125,7 @@ export async function runElection(
     }
     return { next, error: end.type === 'threw' ? end.error : undefined };
   };
-  const warn = (err: unknown): void => {
-    const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
-    const event = hasCode(err, 'FENCE_BUSY') ? 'guarded_work_retry' : 'unhandled_error';
-    ports.log.warn({ event, err, election }, what);
-    warnOfError(ports.clock, what, err);
-  };
+  const warn = (error: unknown): void => warnOfRetry(core, election, error);
 
   try {
     const { onError } = options;
@@ -141,6 +139,13 @@ export async function runElection(
   }
 }
 
+function warnOfRetry({ ports }: LeaseContext, election: string, err: unknown): void {
+  const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
+  const event = hasCode(err, 'FENCE_BUSY') ? 'guarded_work_retry' : 'unhandled_error';
+  ports.log.warn({ event, err, election }, what);
+  warnOfError(ports.clock, what, err);
+}
+
 /**
  * Runs the body. A store can refuse the token before this client learns that it was replaced, so
  * after a FENCED error this function asks the cluster whether the leadership is still held.
@@ -151,12 +156,13 @@ async function lead(
   body: (leadership: Leadership) => unknown,
 ): Promise<void> {
   try {
-    const run = { name: grant.facts.election, signal: grant.signal };
     const leadership = new Leadership(core, grant);
-    const call = (): unknown =>
-      runAsHolder(core.origin, grant, [leadership], () => body(leadership));
-    if (isOwnBody(body)) await call();
-    else await afterRaise(leadership, () => runLastingBody(core.ports, run, call));
+    const { signal, election: name } = leadership;
+    const call = (): Promise<void> =>
+      runAsHolder(core.origin, grant, [leadership], () => stopAtAbort(signal, body(leadership)));
+    const last = (): Promise<void> =>
+      runLastingBody(core, { kind: 'election', name }, signal, call);
+    await (isOwnBody(body) ? call() : afterRaise(leadership, last));
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
     await viewOf(core, grant)

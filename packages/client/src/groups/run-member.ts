@@ -7,7 +7,8 @@ import { heldLeaseOf, type Lease } from '../leases/lease.js';
 import { eitherSignal, pause, whenAborted } from '../time/waiting.js';
 import { warnIfNoSpace } from '../warnings/no-space.js';
 import { reportLateError } from '../warnings/unhandled-errors.js';
-import { runLastingBody } from '../work/lasting-body.js';
+import { runLastingBody, warnOfReturn } from '../work/lasting-body.js';
+import { isOwnBody } from '../work/own-body.js';
 import { runLoop, type Turn } from '../work/run-loop.js';
 import { RunningBody, STUCK_AFTER_MS } from '../work/running-body.js';
 
@@ -22,6 +23,7 @@ export function stayJoined<Member extends { readonly lease: Lease }>(
   stop: AbortSignal,
 ): Promise<void> {
   const { ports } = core;
+  const work = { kind: 'group', name } as const;
   return runLoop(ports, {
     name,
     signal: stop,
@@ -32,10 +34,16 @@ export function stayJoined<Member extends { readonly lease: Lease }>(
       ports.log.warn({ event: 'join_retry', err }, 'could not join the group; retrying');
       await pause(ports.timers, backOffMs(earlierRefusals, ports.random), [stop]);
     },
-    run: (membership) =>
-      runAsMember(core, membership.lease, stop, (signal) =>
-        runLastingBody(ports, { name, signal }, () => body(membership, signal)),
-      ),
+    async run(membership) {
+      const { lease } = membership;
+      let endsMembership = false;
+      const turn = await runAsMember(core, lease, stop, async (signal) => {
+        await runLastingBody(core, work, signal, () => body(membership, signal));
+        endsMembership = !signal.aborted;
+      });
+      if (turn.next === 'resolve' && endsMembership && !isOwnBody(body)) warnOfReturn(core, work);
+      return turn;
+    },
   });
 }
 

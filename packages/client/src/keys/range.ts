@@ -22,8 +22,8 @@ export interface RangePage {
 }
 
 /**
- * A `CallSender` that also reports which connection answered. A range's later pages must be requested
- * on that connection, because only that node can continue the cursor.
+ * A `CallSender` that also reports which connection answered. A range's later pages must be
+ * requested on that connection, because only that node can continue the cursor.
  */
 export interface TracedSender extends CallSender {
   submitTraced(

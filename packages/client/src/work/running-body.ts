@@ -18,7 +18,7 @@ export class RunningBody<T> {
     this.#timers = timers;
   }
 
-  /** Resolves with the body's result, or with `stuck`. An error after that goes to `onLateError`. */
+  /** Resolves with the body's result or `stuck`. An error after `stuck` goes to `onLateError`. */
   follow(
     working: Promise<T>,
     onLateError?: (error: unknown) => void,
@@ -40,7 +40,7 @@ export class RunningBody<T> {
     this.#cleanUps.push(cleanUp);
   }
 
-  /** Counts the body as stuck if it still runs after the delay, unless `isExcused` says otherwise. */
+  /** Counts the body as stuck if it still runs after the delay, and is not excused then. */
   limit(delayMs: number, isExcused?: () => boolean): void {
     if (this.#isStuck) return;
     const onOverdue = (): void => {

@@ -76,7 +76,7 @@ it('a grant on a lease that has already ended is not held', () => {
 it('the keep-alive thread is told its token', () => {
   lease.follow(new LeaseMemory());
   win();
-  expect([lease.memory.isCoveredBy([{ token: 7n }]), grant.isGuarded]).toEqual([true, false]);
+  expect([lease.memory.isCoveredBy([{ token: 7n }]), grant.held]).toEqual([true, true]);
 });
 
 describe('news from the cluster', () => {

@@ -1,12 +1,9 @@
-import { captureWarnings } from '@raftd/test/expected-warnings';
 import { expect, it } from 'vitest';
 import { connectWith } from '../../src/api/connect-with.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { TTL } from '../harness/lead.js';
 import { valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
-
-captureWarnings('RAFTD_RETURNED_AT_ONCE');
 
 /**
  * Calls `run()` with a signal that aborts `ticks` microtasks after the reply that grants the lock

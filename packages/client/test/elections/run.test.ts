@@ -8,7 +8,7 @@ import { TTL } from '../harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
-captureWarnings('RAFTD_RETURNED_AT_ONCE', 'RAFTD_UNHANDLED_ERROR');
+captureWarnings('RAFTD_UNHANDLED_ERROR');
 
 let world: World;
 let cluster: FakeCluster;
@@ -177,7 +177,7 @@ describe('run', () => {
     evict();
     await world.advance(50);
     expect([running.now.state, leader()?.token]).toEqual(['pending', 102n]);
-    expect(world.logged).toContainEqual(expect.objectContaining({ err: own }));
+    expect(world.logged).toEqual([{ level: 'warn', event: 'unhandled_error' }]);
   });
 
   it.each(['assertHeld', 'throwIfAborted', 'AbortError'])(

@@ -6,12 +6,7 @@ import { FakeCluster } from '../harness/cluster.js';
 import { valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
 
-captureWarnings(
-  'RAFTD_JOB_CLUSTER_UNREACHABLE',
-  'RAFTD_LOCK_ORDER',
-  'RAFTD_RETURNED_AT_ONCE',
-  'RAFTD_WAITS_FOR_ITSELF',
-);
+captureWarnings('RAFTD_JOB_CLUSTER_UNREACHABLE', 'RAFTD_LOCK_ORDER', 'RAFTD_WAITS_FOR_ITSELF');
 
 let world: World;
 let cluster: FakeCluster;
@@ -162,14 +157,4 @@ describe('locks in opposite orders', () => {
     const both = () => client.locks(['b', 'a']).run(() => {});
     expect(await warningsOf(both, () => nested('b', 'a'))).toBe(1);
   });
-});
-
-it.each([
-  ['returns at once', 1, () => {}],
-  ['is async but awaits nothing', 1, async () => {}],
-  ['waits', 0, () => sleep(1)],
-  ['makes a call', 0, () => client.get('key').then(() => {})],
-])('a body of election.run() that %s gets %i warnings', async (_, count, body) => {
-  await warningsAfter(client.election('x').run(body));
-  expect(world.logged.filter(({ event }) => event === 'returned_at_once')).toHaveLength(count);
 });

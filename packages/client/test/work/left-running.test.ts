@@ -4,7 +4,7 @@ import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { withTestCluster } from '@raftd/testing';
 
-captureWarnings('RAFTD_RETURNED_AT_ONCE', 'RAFTD_UNHANDLED_ERROR', 'RAFTD_HELD_TOO_LONG');
+captureWarnings('RAFTD_UNHANDLED_ERROR', 'RAFTD_HELD_TOO_LONG');
 
 const ONE_NODE = { nodes: 1, limitMs: 600_000 };
 const never = () => new Promise(() => undefined);
@@ -60,11 +60,11 @@ describe.each(Object.entries(CALLS))('%s that nothing awaits', (kind, start) => 
       expect(fatal).toEqual(kind === 'job' ? [] : ['stuck']);
     }));
 
-  test('does not if it only stops slowly', () =>
+  test('is not stuck if it only stops slowly, though a lock rejects for the loss', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       await replaced(cluster, () => cluster.advance(40_000));
       await cluster.advance(60_000);
-      expect(fatal).toEqual([]);
+      expect(fatal).toEqual(kind in LASTING || kind === 'job' ? [] : ['expired']);
     }));
 
   test('does not if it holds its grant for long', () =>
