@@ -12,6 +12,7 @@ import Cursor from 'pg-cursor';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { requireProgram } from '../../src/require-program.js';
 import { A, B } from '../../suites/fencing/guard.js';
+import { restoreGuardMemory } from '../../suites/fencing/guard-memory.js';
 import {
   type Connection,
   insert,
@@ -239,6 +240,7 @@ const checkSerializable = (fence, db, grant) =>
 
 test('behind a full PgBouncer, a check fails with a remedy that works', async (context) => {
   requireProgram(context, 'pgbouncer');
+  restoreGuardMemory();
   await using bouncer = await startPgBouncer(used.server);
   const admin = new pg.Client(bouncer.url.replace(/postgres$/, 'pgbouncer'));
   await admin.connect();

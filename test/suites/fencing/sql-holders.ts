@@ -49,6 +49,18 @@ export function poolAt(sql: SqlAdapter, url = sql.url(), options = {}) {
   return pool;
 }
 
+export function poolOfTenant(sql: SqlAdapter, schema: string) {
+  return sql.dialect === 'mysql'
+    ? poolAt(sql, sql.url().replace(/test$/, schema))
+    : poolAt(sql, sql.url(), { options: `-c search_path=${schema}` });
+}
+
+/** Other tests of this process have protected the empty prefix, and so every name. */
+export function forgetProtectedNames() {
+  const { names } = globalThis[Symbol.for('raftd.raisers')];
+  for (const place of names.placesOf([''])) names.set(place, []);
+}
+
 /** Collects the connections that return to a pool from now on. `acquire` would count as a hook. */
 export function connectionsOf(pool) {
   const connections = new Set();
@@ -65,8 +77,6 @@ export async function tenantOf(sql: SqlAdapter) {
   await db.query(`CREATE SCHEMA ${schema}`);
   await db.query(`CREATE TABLE ${schema}.log (id serial, value text)`);
   onTestFinished(() => db.query(drop));
-  const fence = isMysql
-    ? sql.fence({}, poolAt(sql, sql.url().replace(/test$/, schema)))
-    : sql.fence({ schema });
+  const fence = isMysql ? sql.fence({}, poolOfTenant(sql, schema)) : sql.fence({ schema });
   return { fence, schema, table: isMysql ? 'log' : `${schema}.log`, drop };
 }

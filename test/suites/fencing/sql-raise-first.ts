@@ -285,10 +285,9 @@ export function testRaiseFirst(sql: SqlAdapter) {
       await other.fence.protect(other.table, old.lock);
       await client.lock(old.lock).run(async (lock) => {
         await other.fence.raise(lock);
-        await expect(fence.write(lock, insert('early'))).rejects.toMatchObject({
-          message: expect.stringMatching(/single connection.*raise/),
-          cause: { message: expect.stringContaining('no second connection') },
-        });
+        await expect(fence.write(lock, insert('early'))).rejects.toThrow(
+          /single connection.*raise.*no second connection/,
+        );
         await fence.raise(lock);
         await fence.protect('log', old.lock);
         await fence.write(lock, insert('raised'));

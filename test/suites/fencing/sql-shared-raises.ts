@@ -5,7 +5,13 @@ import { startCluster } from '@raftd/scripts';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { openLibrary } from './libraries.mjs';
 import { insert, installersOf, LOG, pausedWrite, runAll, type SqlAdapter } from './sql-adapter.js';
-import { connectionsOf, poolAt, tenantOf } from './sql-holders.js';
+import {
+  connectionsOf,
+  forgetProtectedNames,
+  poolAt,
+  poolOfTenant,
+  tenantOf,
+} from './sql-holders.js';
 import { outcome } from './store-contract.js';
 
 export function testSharedRaises(sql: SqlAdapter) {
@@ -17,8 +23,7 @@ export function testSharedRaises(sql: SqlAdapter) {
   beforeEach(async () => {
     client = await connect(cluster.endpoints);
     prefix = `${randomUUID()}/`;
-    // Another test of this process has protected the empty prefix.
-    globalThis[Symbol.for('raftd.raisers')]?.prefixes.clear();
+    forgetProtectedNames();
     return () => client.close();
   });
   const names = (count) => Array.from({ length: count }, (_, at) => `${prefix}${at}`);
@@ -94,11 +99,7 @@ export function testSharedRaises(sql: SqlAdapter) {
     'a pool that chooses its tenant by %s stores each token there',
     async (how) => {
       const tenants = [await tenantOf(sql), await tenantOf(sql)];
-      const pools = tenants.map(({ schema }) =>
-        sql.dialect === 'mysql'
-          ? poolAt(sql, sql.url().replace(/test$/, schema))
-          : poolAt(sql, sql.url(), { options: `-c search_path=${schema}` }),
-      );
+      const pools = tenants.map(({ schema }) => poolOfTenant(sql, schema));
       const context = new AsyncLocalStorage();
       const current = () => pools[context.getStore() ?? 0];
       const take = (...args) => current()[method](...args);
@@ -108,14 +109,14 @@ export function testSharedRaises(sql: SqlAdapter) {
           : new Proxy(poolAt(sql), { get: (it, key) => (key === method ? take : it[key]) });
       for (const it of tenants) await it.fence.install();
       const fence = sql.fence({}, pool);
-      for (const at of [0, 1]) await context.run(at, () => fence.protect('log', { prefix }));
-      // Only the pool under test may store tokens.
-      for (const it of tenants) vi.spyOn(it.fence, 'readProtected').mockResolvedValue([]);
+      const own = (at) => ({ prefix: `${prefix}${at}/` });
+      for (const at of [0, 1]) await context.run(at, () => fence.protect('log', own(at)));
+      const locks = Array.from({ length: 20 }, (_, at) => `${own(at % 2).prefix}${at}`);
       const write = (name) => client.lock(name).run((lock) => fence.write(lock, insert('x')));
-      await Promise.all(names(20).map((name, at) => context.run(at % 2, write, name)));
-      const stored = (at) => Promise.all(names(20).map((it) => tenants[at].fence.maximum(it)));
+      await Promise.all(locks.map((name, at) => context.run(at % 2, write, name)));
+      const stored = (at) => Promise.all(locks.map((it) => tenants[at].fence.maximum(it)));
       for (const at of [0, 1]) {
-        expect((await stored(at)).map(Boolean)).toEqual(names(20).map((_, n) => n % 2 === at));
+        expect((await stored(at)).map(Boolean)).toEqual(locks.map((_, n) => n % 2 === at));
       }
     },
   );

@@ -6,7 +6,15 @@ import { exampleOf, runExample } from './examples.js';
 import { tokensOf } from './grant-kinds.js';
 import { restoreGuardMemory } from './guard-memory.js';
 import { insert, installersOf, LOG, runAll, type SqlAdapter } from './sql-adapter.js';
-import { firstResult, KINDS, poolAt, tenantOf } from './sql-holders.js';
+import {
+  connectionsOf,
+  firstResult,
+  forgetProtectedNames,
+  KINDS,
+  poolAt,
+  poolOfTenant,
+  tenantOf,
+} from './sql-holders.js';
 import { outcome } from './store-contract.js';
 
 export function testUnraised(sql: SqlAdapter) {
@@ -21,8 +29,7 @@ export function testUnraised(sql: SqlAdapter) {
     name = randomUUID();
     old = { lock: `${name}/0`, token: 1n, holder: 'old' };
     restoreGuardMemory();
-    // Another test of this process has protected the empty prefix.
-    globalThis[Symbol.for('raftd.raisers')]?.prefixes.clear();
+    forgetProtectedNames();
     return () => client.close();
   });
 
@@ -257,13 +264,70 @@ export function testUnraised(sql: SqlAdapter) {
     );
   });
 
-  test('a pool that never answers delays only the first holder', async () => {
-    const silent = poolAt(sql);
+  test("a guard that has protected nothing leaves another cluster's database alone", async () => {
+    const fence = sql.fence();
+    await fence.protect('log', old.lock);
+    const { schema } = await tenantOf(sql);
+    const foreign = poolOfTenant(sql, schema);
+    const db = await (foreign.getConnection?.() ?? foreign.connect());
+    await installersOf(sql, db)
+      .script('log', old.lock)
+      .finally(() => db.release());
+    const reader = sql.fence({}, foreign);
+    const write = () => client.lock(old.lock).run((lock) => fence.write(lock, insert('own')));
+    await write();
+    using _down = vi.spyOn(fence, 'raiseAtOnce').mockRejectedValue(new Error('it is down'));
+    await expect(write()).rejects.toThrow('it is down');
+    expect(await reader.maximum(old.lock)).toBe(undefined);
+  });
+
+  test('a body does not start while one of its databases is down', async () => {
+    const [fence, other] = [sql.fence(), await tenantOf(sql)];
+    await fence.protect('log', old.lock);
+    await other.fence.protect(other.table, old.lock);
+    using _down = vi.spyOn(other.fence, 'raiseAtOnce').mockRejectedValue(new Error('it is down'));
+    await expect(client.lock(old.lock).acquire()).rejects.toThrow('it is down');
+  });
+
+  test('a guard that has missed a holder does not rely on the raise in another database', async () => {
+    const [pool, other] = [poolAt(sql), await tenantOf(sql)];
+    const fence = sql.fence({}, pool);
+    await fence.protect('log', old.lock);
+    await other.fence.protect(other.table, old.lock);
+    await runAll(sql, 'ALTER TABLE raftd_fence RENAME TO away');
+    const lock = await client.lock(old.lock).acquire();
+    await runAll(sql, 'ALTER TABLE away RENAME TO raftd_fence');
+    await sql.fence().write(tokensOf(lock), insert('by the service'));
+    await expect(fence.write(lock, insert('refused'))).rejects.toThrow('grant has ended');
+  });
+
+  test('a guard of a second database is refused once, and then raises', async () => {
+    const fence = sql.fence();
+    await migrate();
+    const other = await tenantOf(sql);
+    await other.fence.protect(other.table, old.lock);
+    const write = () => outcome(client.lock(old.lock).run((it) => fence.write(it, insert('x'))));
+    expect([await write(), await write()]).toEqual(['FENCE_BUSY', 'ok']);
+  });
+
+  test('other pools are not used, whether the name is protected or no longer', async () => {
+    const [fence, unrelated] = [sql.fence(), poolAt(sql)];
+    sql.fence({}, unrelated);
+    sql.fence({}, poolAt(sql, sql.url().replace(/\/\/\w+/, '//nobody')));
+    const used = connectionsOf(unrelated);
+    const write = () => client.lock(old.lock).run((lock) => fence.write(lock, insert('written')));
+    await fence.protect('log', old.lock).then(write);
+    await fence.unprotect('log').then(write);
+    expect([used.size, await sql.values(LOG)]).toEqual([0, ['written', 'written']]);
+  });
+
+  test('a pool that never answers does not keep another from replacing a closed one', async () => {
+    const [silent, migrations, fence] = [poolAt(sql), poolAt(sql), sql.fence()];
     const method = sql.dialect === 'mysql' ? 'getConnection' : 'connect';
     using asked = vi.spyOn(silent, method).mockReturnValue(new Promise(() => undefined));
-    const fence = sql.fence();
     sql.fence({}, silent);
-    await fence.protect('log', old.lock);
+    await sql.fence({}, migrations).protect('log', old.lock);
+    await migrations.end();
     for (const value of [1, 2]) {
       await client.lock(old.lock).run((lock) => fence.write(lock, insert(value)));
     }

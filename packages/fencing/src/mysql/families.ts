@@ -2,8 +2,11 @@
 // column, each of them may write any row. With the prefix `account/` and the column `id`, the row
 // with the id 7 needs the lock `account/7`.
 //
-// `protect` replaces each installed trigger whose text differs from its own by more than the amount
-// of white space. If that text changes, two releases keep replacing each other's triggers.
+// Databases store a family under the name `raftd family ["PREFIX","COLUMN"]`, so that name must
+// not change. A trigger's text can: `protect` replaces each installed trigger that differs from its
+// own by more than white space. Two releases then replace each other's triggers at each start, so
+// each must work with both texts. No code parses the messages. The tests "families of locks" of
+// `test/processes/fencing/mysql.test.ts` run on MariaDB, and in `npm run soak -- stores` on MySQL.
 
 import { type LockFamily, nameOf } from '../sql/families.js';
 import { hexDigits, quoteName } from './fence-table.js';
@@ -17,7 +20,9 @@ export type TriggerEvent = 'INSERT' | 'UPDATE' | 'DELETE';
  *     for each lock that the transaction has checked, until accepted: <accept>
  *     IF accepted = 0 THEN <refuse> END IF;
  *
- * They must have no comments, backslashes or character set introducers, which the server rewrites.
+ * The trigger also declares `checked`, `guarded` and `transaction_id`. A table without families
+ * gets none of these parts. They must have no comments, backslashes or character set introducers,
+ * which the server rewrites.
  */
 interface FamilyTest {
   readonly declarations: string;
@@ -37,6 +42,7 @@ const DECLARATIONS = `
 /**
  * Matches the rows of `information_schema.columns` for columns that can be part of a lock's name:
  * integer, text and UUID columns, whose values have the same text in SQL and in a program.
+ * `protect` and migrations refuse any other column, with the message of `unsuitableColumn`.
  */
 export const IS_NAME_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint',
     'char', 'varchar', 'tinytext', 'text', 'mediumtext', 'longtext', 'uuid')
@@ -44,7 +50,8 @@ export const IS_NAME_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint',
 
 /**
  * The SQL condition that two rows can spell one id differently, such as `Ada` and `ada`, and so
- * have different locks. `isTable` is the condition for `table_name`.
+ * have different locks. `isTable` is the condition for `table_name`. `protect` and migrations
+ * refuse such a column, and recommend `EXACT_COLLATION`.
  */
 export function hasTwoSpellings(isTable: string, column: string): string {
   const ofTable = `WHERE table_schema = DATABASE() AND ${isTable}`;

@@ -1,7 +1,7 @@
 // Reads which tables are protected, and whether they still have their triggers.
 
 import { hasCode, tableDropped } from '../sql/errors.js';
-import { FAMILIES } from '../sql/families.js';
+import { FAMILIES, familyOf } from '../sql/families.js';
 import type { SqlSession } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
 import { withoutJsonPrefix } from '../sql/results.js';
@@ -57,7 +57,7 @@ export async function readProtected(
     const found = withoutJsonPrefix(await session(`SELECT CONCAT(${["'#'", ...tests]}) AS found`));
     return names.filter((_, at) => found[at] === '1');
   };
-  const listed = await withLists([FAMILIES, ...locks]);
+  const listed = await withLists([FAMILIES, ...locks.filter((it) => !familyOf(it))]);
   if (listed[0] !== FAMILIES) return listed;
   return [...listed.slice(1), ...(await withLists(await readRecorded(session, FAMILIES)))];
 }

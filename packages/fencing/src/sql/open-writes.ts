@@ -54,7 +54,7 @@ export class OpenWrites {
   /** The writes that have a connection. */
   readonly #connected = new Set<OpenWrite>();
   /** The number of calls of `noteChecked`. An increase shows that the pool makes progress. */
-  #checksPassed = 0;
+  checksPassed = 0;
   /** By lock, the last token that passed the check. */
   readonly #lastChecked = new Map<string, bigint>();
 
@@ -68,15 +68,11 @@ export class OpenWrites {
     this.#refusal = refusal;
   }
 
-  get checksPassed(): number {
-    return this.#checksPassed;
-  }
-
   /** Records that this token has passed the check in the database. */
   noteChecked({ lock, token }: Grant): void {
     if (this.#lastChecked.size >= MAX_REMEMBERED_LOCKS) this.#lastChecked.clear();
     this.#lastChecked.set(lock, token);
-    this.#checksPassed += 1;
+    this.checksPassed += 1;
   }
 
   /** Whether this token is the last one of its lock that passed the check. */
@@ -129,12 +125,12 @@ export class OpenWrites {
   #takeOverWhileWaiting(waiting: OpenWrite): NodeJS.Timeout {
     const { grants } = waiting;
     let intervalsWithoutProgress = 0;
-    let checksAtLastInterval = this.#checksPassed;
+    let checksAtLastInterval = this.checksPassed;
     return setInterval(() => {
       // A pool that makes progress on other work is not blocked, so start counting again.
-      const isServing = this.#checksPassed > checksAtLastInterval || this.#runsOtherThan(grants);
+      const isServing = this.checksPassed > checksAtLastInterval || this.#runsOtherThan(grants);
       intervalsWithoutProgress = isServing ? 0 : intervalsWithoutProgress + 1;
-      checksAtLastInterval = this.#checksPassed;
+      checksAtLastInterval = this.checksPassed;
       for (const grant of grants) this.#takeOver(waiting, grant, intervalsWithoutProgress);
     }, this.#takeoverAfterMs).unref();
   }

@@ -1,14 +1,13 @@
-// Stores a new holder's token before its body starts, if this process has protected its name in
-// any database. Each pool stores it only if its own database says that the name protects a table.
-// Safety does not depend on this file: a guard refuses the writes of a holder that it has missed.
+// Stores a new holder's token before its body starts, through the pools that have protected its
+// name. A guard refuses the writes of a holder that this file has missed (see `unraised.ts`).
 
 import { isRefusal } from '../fence-error.js';
 import { type GrantSource, partsOf, readGrant } from '../grant-source.js';
 import { type GrantView, viewOf } from '../grant-view.js';
 import { waitAtMost } from '../takeover.js';
 import { hasCode } from './errors.js';
-import type { LockFamily } from './families.js';
-import { type Database, Raiser, type RaisingGuard } from './raiser.js';
+import { coverageOf, familyOf, type LockFamily, nameOf } from './families.js';
+import { type Database, Protected, Raiser, type RaisingGuard } from './raiser.js';
 
 type RaiseFirst = (holder: GrantSource) => Promise<unknown> | undefined;
 
@@ -18,6 +17,8 @@ const RAISE_FIRST = Symbol.for('raftd.raise-first');
 const REGISTRY = Symbol.for('raftd.raisers');
 /** A raise that takes longer may wait for a transaction that only another pool's user can end. */
 const HELP_AFTER_MS = 1_000;
+/** How long a holder waits for pools that may have nothing to do with its locks. */
+const ASK_MS = 2_000;
 /** The errors of `pg` and `mysql2` for a pool or connection that can never be used again. */
 const CLOSED = {
   pool: /pool after calling end|Pool is closed/,
@@ -28,68 +29,55 @@ const UNUSABLE = 'FENCE_DAMAGED 3D000 1049 INVALID_OPERATION 42501 1044 1142'.sp
 
 class Registry {
   /** A pool keeps its raisers alive, even if the program has dropped their guards. */
-  readonly byDb = new WeakMap<object, Map<string, Raiser>>();
-  /** The newest come first. */
+  readonly byDb: WeakMap<object, Map<string, Raiser>> = new WeakMap();
+  /** Pools come before single connections, and newer ones before older ones. */
   open: WeakRef<Raiser>[] = [];
-  readonly locks = new Set<string>();
-  readonly prefixes = new Set<string>();
-  readonly raised = new WeakSet<GrantView>();
-  isRegistered = false;
+  /** The names that this process has protected. They outlive their pools. */
+  readonly names: Protected = new Protected();
+  /** The holders whose tokens this process has raised, in any database. */
+  readonly raised: WeakSet<GrantView> = new WeakSet();
+  raiseFirst?: RaiseFirst;
 }
 
 const globals = globalThis as { [RAISE_FIRST]?: RaiseFirst; [REGISTRY]?: Registry };
-const registry = (globals[REGISTRY] ??= new Registry());
-
-/** The holders whose tokens this process has raised, in any database. */
-export const raisedHolders: WeakSet<GrantView> = registry.raised;
+export const registry: Registry = (globals[REGISTRY] ??= new Registry());
 
 /** Returns the raiser of `db`, and creates it for its first guard. */
 export function raiserOf(db: Database, guard: RaisingGuard): Raiser {
-  const { identity, kind, schema = '' } = db;
-  const ofDb = registry.byDb.get(identity) ?? new Map<string, Raiser>();
-  const earlier = ofDb.get(schema);
+  const ofDb = registry.byDb.get(db.identity) ?? new Map<string, Raiser>();
+  const earlier = ofDb.get(db.schema ?? '');
   if (earlier !== undefined) return earlier;
-  const raiser = new Raiser(db, guard, registry.locks);
-  registry.byDb.set(identity, ofDb.set(schema, raiser));
-  // A single connection joins in `noteProtection`.
-  if (kind === 'pool') join(raiser);
+  const raiser = new Raiser(db, guard);
+  registry.byDb.set(db.identity, ofDb.set(db.schema ?? '', raiser));
+  openRaisers();
+  if (db.kind === 'pool') registry.open.unshift(new WeakRef(raiser));
+  if (db.kind === 'connection') registry.open.push(new WeakRef(raiser));
   return raiser;
 }
 
 /** Call this after `unprotect`, or after `protect` with the `added` name. */
 export async function noteProtection(raiser: Raiser, added?: string | LockFamily): Promise<void> {
-  const earlier = globals[RAISE_FIRST];
+  const asked = added === undefined ? registry.names.namesIn() : [];
+  const { place, names } = await raiser.guard.readProtected(asked);
+  const isListed = (name: string): boolean => coverageOf(names)(familyOf(name)?.prefix ?? name);
+  for (const it of [raiser.own, registry.names]) {
+    const before = it.namesIn(place);
+    it.set(place, added === undefined ? before.filter(isListed) : [...before, nameOf(added)]);
+  }
+  for (const it of openRaisers()) it.asking = undefined;
   // An earlier function serves the guards of a copy with another layout.
+  const earlier = globals[RAISE_FIRST];
   const both: RaiseFirst = (it) => Promise.all([earlier?.(it), raiseFirst(it)]);
-  if (!registry.isRegistered) globals[RAISE_FIRST] = earlier === undefined ? raiseFirst : both;
-  registry.isRegistered = true;
-  const state = (): string => [registry.locks.size, registry.prefixes.size, raiser.names].join();
-  const before = state();
-  if (typeof added === 'string') registry.locks.add(added);
-  else if (added !== undefined) registry.prefixes.add(added.prefix);
-  await raiser.read();
-  if (state() === before) return;
-  if (raiser.kind === 'connection') join(raiser);
-  raiser.role = undefined;
-  // Any of them may be of the same database.
-  for (const it of openRaisers()) if (it !== raiser) it.forget();
+  globals[RAISE_FIRST] = registry.raiseFirst ??= earlier ? both : raiseFirst;
 }
 
-function join(raiser: Raiser): void {
-  registry.open = [...new Set([raiser, ...openRaisers()])].map((it) => new WeakRef(it));
-}
-
-/** The holder's exclusive locks that this process has protected. */
-export function protectedLocksOf(holder: GrantSource): string[] {
+/** The holder's exclusive locks, unless the process has clients of several clusters. */
+export function raisableLocksOf(holder: GrantSource): string[] {
   const parts = partsOf(holder).filter((part) => viewOf(part)?.isShared === false);
-  // With several clusters, nothing says which database belongs to which. A token of the wrong
-  // cluster could lock a database's own workers out.
-  const locks = parts.flatMap((part) => readGrant(part)?.lock ?? []).filter(isProtected);
-  return locks.length > 0 && viewOf(parts[0])?.usesOtherCluster() === false ? locks : [];
-}
-
-export function isProtected(lock: string): boolean {
-  return registry.locks.has(lock) || registry.prefixes.values().some((it) => lock.startsWith(it));
+  // Nothing then says which database belongs to which. A token of the wrong cluster could lock a
+  // database's own workers out.
+  if (viewOf(parts[0])?.usesOtherCluster() !== false) return [];
+  return parts.flatMap((part) => readGrant(part)?.lock ?? []);
 }
 
 /** Drops the raisers that are closed or collected. The others may now have to store the tokens. */
@@ -101,62 +89,73 @@ function openRaisers(): Raiser[] {
   return open;
 }
 
-export function isClosed({ kind, failure }: Raiser): boolean {
+export function isClosed({ db: { kind }, failure }: Raiser): boolean {
   return kind !== 'borrowed' && failure instanceof Error && CLOSED[kind].test(failure.message);
 }
 
-function raiseFirst(holder: GrantSource): Promise<void> | undefined {
-  const locks = protectedLocksOf(holder);
-  return locks.length === 0 ? undefined : raiseInAll(holder, locks);
+function raiseFirst(holder: GrantSource): Promise<unknown> | undefined {
+  const locks = raisableLocksOf(holder);
+  const raises = registry.names.placesOf(locks).map((place) => raiseIn(place, holder, locks));
+  // Reject only after all have settled, so that no transaction outlasts the holder.
+  return raises[0] && Promise.allSettled(raises).then(() => Promise.all(raises));
 }
 
 /**
- * Several pools may reach one database. So a pool's first raise comes after those of the others,
- * and if it finds the token stored, the pool is used again only when another fails or is slow.
+ * Raises through the owners: the pools that have protected one of the names in this place. If one
+ * is closed, fails or is slow, other pools ask their own databases whether they can replace it.
  */
-async function raiseInAll(holder: GrantSource, locks: readonly string[]): Promise<void> {
-  const isNew = !raisedHolders.has(viewOf(partsOf(holder)[0]) as GrantView);
-  const rank = (it: Raiser): number => (it.hasHooks() ? 2 : Number(it.kind !== 'pool'));
-  const raisers = openRaisers().sort((a, b) => rank(a) - rank(b));
-  await Promise.all(raisers.filter((it) => it.role !== 'reserve').map((it) => it.ask()));
-  const [rose, errors] = [new Map<Raiser, boolean>(), [] as unknown[]];
-  const started: Promise<void>[] = [];
-  const raise = async (raiser: Raiser, asking: Promise<void>): Promise<void> => {
-    try {
-      await asking;
-      if (!locks.some(raiser.covers)) return;
-      rose.set(raiser, await raiser.guard.raise(holder));
-      raiser.failure = undefined;
-    } catch (error) {
-      raiser.failure = error;
-      // The body may be about to repair the fence, or may not use this guard at all.
-      if (!isClosed(raiser) && !hasCode(error, ...UNUSABLE)) errors.push(error);
-    }
-  };
-  const start = (some: readonly Raiser[]): Promise<unknown> => {
-    const raising = some.map((it) => raise(it, it.ask()));
-    started.push(...raising);
-    const all = Promise.all(raising);
+async function raiseIn(place: string, holder: GrantSource, locks: string[]): Promise<void> {
+  const views = partsOf(holder).flatMap((part) => viewOf(part) ?? []);
+  const isNew = !views.some((it) => registry.raised.has(it));
+  const raisers = openRaisers();
+  const [rose, errors] = [new Map<Raiser, boolean>(), new Map<Raiser, unknown>()];
+  const started: Promise<unknown>[] = [];
+  const raise = (it: Raiser): Promise<unknown> =>
+    it.guard.raise(holder).then(
+      (hasRisen) => rose.set(it, hasRisen),
+      (error: unknown) => errors.set(it, error),
+    );
+  const start = (...some: Raiser[]): Promise<unknown> => {
+    const all = Promise.all(some.map(raise));
+    started.push(all);
     return raisers.length > 1 ? waitAtMost(HELP_AFTER_MS, all) : all;
   };
-  const needed = raisers.filter((it) => it.role !== 'reserve' && locks.some(it.covers));
-  const reserves = raisers.filter((it) => it.role === 'reserve');
-  const [known, untried] = [needed.filter((it) => it.role), needed.filter((it) => !it.role)];
-  await start(known);
-  for (const it of untried) await start([it]);
-  if (needed.length === 0 || needed.some((it) => !rose.has(it))) {
-    for (const it of reserves) await start([it]);
+  const owns = (it: Raiser): boolean => it.own.placesOf(locks).includes(place);
+  const owners = raisers.filter((it) => owns(it) && it.role !== 'reserve');
+  const isDone = (): boolean => owners.length > 0 && owners.every((it) => rose.has(it));
+  // New owners go last and one at a time. One that finds the token stored becomes a reserve.
+  const [known, untried] = [owners.filter((it) => it.role), owners.filter((it) => !it.role)];
+  for (const some of [known, ...untried.map((it) => [it])]) await start(...some);
+  for (const it of owners) it.failure = errors.get(it);
+  if (!isDone()) {
+    const others = raisers.filter((it) => !owners.includes(it));
+    const isAble = (it: Raiser): boolean =>
+      owns(it) || (it.listing?.place === place && it.covers(locks));
+    const asking = Promise.all(others.flatMap((it) => (owns(it) ? [] : it.ask(registry.names))));
+    await waitAtMost(ASK_MS, asking);
+    if (owners.every(isClosed) && !others.some(isAble)) {
+      // The body may need a database that is slow or down.
+      await asking;
+      for (const it of others) if (it.db.kind === 'pool' && !it.listing) errors.set(it, it.failure);
+    }
+    for (const it of others) if (isAble(it) && !isDone()) await start(it);
+    await Promise.all(started);
+    // Another pool's user may have ended the transaction that has blocked an owner.
+    const blocked = owners.filter((it) => rose.size > 0 && hasCode(errors.get(it), 'FENCE_BUSY'));
+    await Promise.all(blocked.map((it) => errors.delete(it) && raise(it)));
   }
-  // Wait for all, so that no transaction outlasts the holder.
-  await Promise.all(started);
-  if (rose.size === 0 && !needed.some((it) => hasCode(it.failure, 'FENCE_DAMAGED'))) {
-    const silent = raisers.filter((it) => it.names === undefined && !isClosed(it));
-    await Promise.all(silent.map((it) => raise(it, it.read())));
+  const heirs = [...rose].flatMap(([it, hasRisen]) => (hasRisen && !owners.includes(it) ? it : []));
+  for (const it of heirs) it.adopt(registry.names, place, locks);
+  for (const [it, hasRisen] of rose) {
+    if ((isNew || hasRisen) && !it.db.hasHooks()) it.role = hasRisen ? 'stores' : 'reserve';
   }
-  for (const [raiser, hasRisen] of isNew ? rose : []) {
-    if (!raiser.hasHooks()) raiser.role = hasRisen ? 'stores' : 'reserve';
+  for (const [it, error] of errors) {
+    it.failure = error;
+    const isReplaced = owners.includes(it) ? heirs.length > 0 : rose.size > 0;
+    // The body may be about to repair the fence, or may not use this guard at all.
+    const isExcused = isReplaced || isClosed(it) || hasCode(error, ...UNUSABLE);
+    if (isRefusal(error) || !isExcused) throw error;
+    if (isReplaced) it.role = 'reserve';
+    else for (const view of views) it.missed.add(view);
   }
-  // If one guard has the token, the body may need no other.
-  const fatal = rose.size === 0 ? errors : errors.filter(isRefusal);
-  if (fatal.length > 0) throw fatal[0];
 }

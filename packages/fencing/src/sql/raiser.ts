@@ -1,5 +1,5 @@
 import type { GrantSource } from '../grant-source.js';
-import { waitAtMost } from '../takeover.js';
+import type { GrantView } from '../grant-view.js';
 import { coverageOf } from './families.js';
 import { type RaiseAtOnce, SharedRaises } from './shared-raises.js';
 
@@ -13,64 +13,80 @@ export interface Database {
   readonly hasHooks: () => boolean;
 }
 
+/** What a database says of itself. */
+export interface Listing {
+  /** Its name, and in PostgreSQL the fence's schema. Databases on several servers can share it. */
+  readonly place: string;
+  /** The locks and families that protect a table. Locks that were not asked for may be missing. */
+  readonly names: readonly string[];
+}
+
 /** What a guard does for its `Raiser`. */
 export interface RaisingGuard {
-  /** Reads which of these locks, and which families, protect a table. Returns their names. */
-  readProtected(locks: readonly string[]): Promise<readonly string[]>;
+  readProtected(locks: readonly string[]): Promise<Listing>;
   /** Stores the holder's tokens. Resolves with whether a stored token rose. */
   raise(holder: GrantSource): Promise<boolean>;
   readonly raiseAtOnce: RaiseAtOnce;
 }
 
-/** How long holders wait for a database that may have nothing to do with their locks. */
-const ASK_MS = 2_000;
+/** Names of locks and families, by their `place`. */
+export class Protected {
+  readonly #places = new Map<string, { names: string[]; covers(lock: string): boolean }>();
+
+  /** The names of one place, or of all. */
+  namesIn(place?: string): string[] {
+    const all = [...this.#places].filter(([it]) => it === (place ?? it));
+    return all.flatMap(([, { names }]) => names);
+  }
+
+  set(place: string, names: readonly string[]): void {
+    this.#places.set(place, { names: [...new Set(names)], covers: coverageOf(names) });
+  }
+
+  placesOf(locks: readonly string[]): string[] {
+    return [...this.#places].flatMap(([place, { covers }]) => (locks.some(covers) ? place : []));
+  }
+}
 
 /** What the guards of one pool or connection, and one schema, share for raising tokens. */
 export class Raiser {
-  readonly kind: Database['kind'];
-  readonly hasHooks: () => boolean;
+  readonly db: Database;
   /** The guard that has called `protect` last, or else the first one. */
   guard: RaisingGuard;
   readonly shared: SharedRaises = new SharedRaises((grants) => this.guard.raiseAtOnce(grants));
-  /** Whether it has stored the last holder's token, or has found that another had stored it. */
+  /** The names whose tokens it stores, mostly because it has protected them. */
+  readonly own: Protected = new Protected();
+  /** The holders that have started although this pool has failed to store their tokens. */
+  readonly missed: WeakSet<GrantView> = new WeakSet();
+  /** Whether it has stored the last holder's token, or another pool has done so in its place. */
   role: 'stores' | 'reserve' | undefined;
   /** Why the last raise before a body has failed, if it has. */
   failure: unknown;
-  /** The last result of `readProtected`. */
-  names: readonly string[] | undefined;
-  /** Whether a lock is among `names`, or in one of their families. */
-  covers: (lock: string) => boolean = () => false;
-  readonly #locks: ReadonlySet<string>;
-  #asking: Promise<unknown> | undefined;
-  #readsBegun = 0;
-  #readApplied = 0;
+  /** The last answer to `ask`. Clear `asking` to get a new one. */
+  listing: Listing | undefined;
+  asking: Promise<unknown> | undefined;
 
-  /** `locks` are those that this process has protected, in any database. */
-  constructor({ kind, hasHooks }: Database, guard: RaisingGuard, locks: ReadonlySet<string>) {
-    [this.kind, this.guard, this.#locks] = [kind, guard, locks];
-    this.hasHooks = () => kind === 'pool' && hasHooks();
-    if (kind !== 'pool') this.names = [];
+  constructor(db: Database, guard: RaisingGuard) {
+    [this.db, this.guard] = [db, guard];
   }
 
-  /** Asks the database which names protect tables. */
-  async read(): Promise<void> {
-    const order = (this.#readsBegun += 1);
-    const names = await this.guard.readProtected([...this.#locks]);
-    if (order < this.#readApplied) return;
-    [this.#readApplied, this.names, this.covers] = [order, names, coverageOf(names)];
+  /** Reads `listing`, and never rejects. A single connection may be in use, so it is not asked. */
+  async ask(all: Protected): Promise<void> {
+    if (this.db.kind !== 'pool') return;
+    await (this.asking ??= this.guard.readProtected(all.namesIn()).then(
+      (listing) => (this.listing = listing),
+      (error: unknown) => ([this.failure, this.asking] = [error, undefined]),
+    ));
   }
 
-  /**
-   * Calls `read` once until `forget`, and never rejects. A single connection is read only inside
-   * `protect` and `unprotect`, because the program may be using it at any other time.
-   */
-  async ask(): Promise<void> {
-    if (this.kind !== 'pool') return;
-    const note = (error: unknown): void => void (this.failure = error);
-    await (this.#asking ??= waitAtMost(ASK_MS, this.read().catch(note)));
+  /** From now on, stores the tokens of the names of a place that cover these locks. */
+  adopt(all: Protected, place: string, locks: readonly string[]): void {
+    const names = all.namesIn(place).filter((name) => locks.some(coverageOf([name])));
+    this.own.set(place, [...this.own.namesIn(place), ...names]);
   }
 
-  forget(): void {
-    this.#asking = undefined;
+  /** Whether one of the locks is known to protect a table here. */
+  covers(locks: readonly string[]): boolean {
+    return this.own.placesOf(locks).length > 0 || locks.some(coverageOf(this.listing?.names ?? []));
   }
 }

@@ -3,7 +3,7 @@
 import { FenceError } from '../fence-error.js';
 import type { GrantView } from '../grant-view.js';
 import type { Grant } from '../grant.js';
-import { isClosed, isProtected, raisedHolders } from './raise-first.js';
+import { isClosed, registry } from './raise-first.js';
 import type { Raiser } from './raiser.js';
 
 const RAISE = 'start the body with await fence.raise(leadership)';
@@ -12,7 +12,7 @@ const refusals = new WeakMap<GrantView, FenceError>();
 
 /** The error with which the holder was refused, unless it has been raised since. */
 export function refusalOf(view: GrantView | undefined): FenceError | undefined {
-  return view && !raisedHolders.has(view) ? refusals.get(view) : undefined;
+  return view && !registry.raised.has(view) ? refusals.get(view) : undefined;
 }
 
 /** `wasAccepted` says that the guard has found this token stored before. */
@@ -22,34 +22,39 @@ export function refuseUnraised(
   raiser: Raiser,
   wasAccepted: boolean,
 ): never {
-  const details = { ...grant, ...(raiser.failure !== undefined && { cause: raiser.failure }) };
+  // As a `cause`, its code would be taken for that of this transaction.
+  const failure = raiser.failure instanceof Error ? ` Last error: ${raiser.failure.message}` : '';
   const problem =
     `${grant.lock} protects a table, but its token was not stored before the holder could read, ` +
     "so the previous holder's work could be repeated or lost.";
   const lasting = wasAccepted ? undefined : lastingCause(grant.lock, view, raiser);
   if (lasting) {
-    refusals.set(view, new FenceError('INVALID_OPERATION', `${problem} ${lasting}`, details));
+    refusals.set(
+      view,
+      new FenceError('INVALID_OPERATION', `${problem} ${lasting}.${failure}`, grant),
+    );
     throw refusals.get(view);
   }
   raiser.role = undefined;
-  raiser.forget();
+  const [place] = registry.names.placesOf([grant.lock]);
+  if (place !== undefined) raiser.adopt(registry.names, place, [grant.lock]);
   // A leader that only logs its errors would otherwise be refused for as long as it leads.
   view.lose();
   const cause = wasAccepted
     ? 'The database has lost the token, or the pool has chosen another database'
     : 'When the grant began, this guard could not store it, or did not know the name';
   const remedy = `The grant has ended: take it again. If this recurs, ${RAISE}`;
-  throw new FenceError('FENCE_BUSY', `${problem} ${cause}. ${remedy}`, details);
+  throw new FenceError('FENCE_BUSY', `${problem} ${cause}. ${remedy}.${failure}`, grant);
 }
 
 /** Returns the cause and the remedy, if the next holder would be refused too. */
 function lastingCause(lock: string, view: GrantView, raiser: Raiser): string | undefined {
   if (view.usesOtherCluster()) return `This process has clients of several clusters: ${RAISE}`;
-  if (!isProtected(lock)) {
+  if (registry.names.placesOf([lock]).length === 0) {
     return `This process has not called protect() for the name: do so at its start, or ${RAISE}`;
   }
   if (isClosed(raiser)) return "The guard's pool or connection is closed: give it an open pool";
-  if (raiser.kind === 'pool') return undefined;
+  if (raiser.db.kind === 'pool') return undefined;
   const remedy = `give the guard a pool, or take the lock outside any transaction and ${RAISE}`;
   return `The guard's single connection could not store it: ${remedy}`;
 }
