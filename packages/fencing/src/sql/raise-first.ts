@@ -40,27 +40,27 @@ class Registry {
 }
 
 const globals = globalThis as { [RAISE_FIRST]?: RaiseFirst; [REGISTRY]?: Registry };
-export const registry: Registry = (globals[REGISTRY] ??= new Registry());
+export const inProcess: Registry = (globals[REGISTRY] ??= new Registry());
 
 /** Returns the raiser of `db`, and creates it for its first guard. */
 export function raiserOf(db: Database, guard: RaisingGuard): Raiser {
-  const ofDb = registry.byDb.get(db.identity) ?? new Map<string, Raiser>();
+  const ofDb = inProcess.byDb.get(db.identity) ?? new Map<string, Raiser>();
   const earlier = ofDb.get(db.schema ?? '');
   if (earlier !== undefined) return earlier;
   const raiser = new Raiser(db, guard);
-  registry.byDb.set(db.identity, ofDb.set(db.schema ?? '', raiser));
+  inProcess.byDb.set(db.identity, ofDb.set(db.schema ?? '', raiser));
   openRaisers();
-  if (db.kind === 'pool') registry.open.unshift(new WeakRef(raiser));
-  if (db.kind === 'connection') registry.open.push(new WeakRef(raiser));
+  if (db.kind === 'pool') inProcess.open.unshift(new WeakRef(raiser));
+  if (db.kind === 'connection') inProcess.open.push(new WeakRef(raiser));
   return raiser;
 }
 
 /** Call this after `unprotect`, or after `protect` with the `added` name. */
 export async function noteProtection(raiser: Raiser, added?: string | LockFamily): Promise<void> {
-  const asked = added === undefined ? registry.names.namesIn() : [];
+  const asked = added === undefined ? inProcess.names.namesIn() : [];
   const { place, names } = await raiser.guard.readProtected(asked);
   const isListed = (name: string): boolean => coverageOf(names)(familyOf(name)?.prefix ?? name);
-  for (const it of [raiser.own, registry.names]) {
+  for (const it of [raiser.own, inProcess.names]) {
     const before = it.namesIn(place);
     it.set(place, added === undefined ? before.filter(isListed) : [...before, nameOf(added)]);
   }
@@ -68,7 +68,7 @@ export async function noteProtection(raiser: Raiser, added?: string | LockFamily
   // An earlier function serves the guards of a copy with another layout.
   const earlier = globals[RAISE_FIRST];
   const both: RaiseFirst = (it) => Promise.all([earlier?.(it), raiseFirst(it)]);
-  globals[RAISE_FIRST] = registry.raiseFirst ??= earlier ? both : raiseFirst;
+  globals[RAISE_FIRST] = inProcess.raiseFirst ??= earlier ? both : raiseFirst;
 }
 
 /** The holder's exclusive locks, unless the process has clients of several clusters. */
@@ -82,10 +82,10 @@ export function raisableLocksOf(holder: GrantSource): string[] {
 
 /** Drops the raisers that are closed or collected. The others may now have to store the tokens. */
 function openRaisers(): Raiser[] {
-  const open = registry.open.flatMap((it) => it.deref() ?? []).filter((it) => !isClosed(it));
-  if (open.length === registry.open.length) return open;
+  const open = inProcess.open.flatMap((it) => it.deref() ?? []).filter((it) => !isClosed(it));
+  if (open.length === inProcess.open.length) return open;
   for (const it of open) it.role = undefined;
-  registry.open = open.map((it) => new WeakRef(it));
+  inProcess.open = open.map((it) => new WeakRef(it));
   return open;
 }
 
@@ -95,7 +95,7 @@ export function isClosed({ db: { kind }, failure }: Raiser): boolean {
 
 function raiseFirst(holder: GrantSource): Promise<unknown> | undefined {
   const locks = raisableLocksOf(holder);
-  const raises = registry.names.placesOf(locks).map((place) => raiseIn(place, holder, locks));
+  const raises = inProcess.names.placesOf(locks).map((place) => raiseIn(place, holder, locks));
   // Reject only after all have settled, so that no transaction outlasts the holder.
   return raises[0] && Promise.allSettled(raises).then(() => Promise.all(raises));
 }
@@ -106,7 +106,7 @@ function raiseFirst(holder: GrantSource): Promise<unknown> | undefined {
  */
 async function raiseIn(place: string, holder: GrantSource, locks: string[]): Promise<void> {
   const views = partsOf(holder).flatMap((part) => viewOf(part) ?? []);
-  const isNew = !views.some((it) => registry.raised.has(it));
+  const isNew = !views.some((it) => inProcess.raised.has(it));
   const raisers = openRaisers();
   const [rose, errors] = [new Map<Raiser, boolean>(), new Map<Raiser, unknown>()];
   const started: Promise<unknown>[] = [];
@@ -131,7 +131,7 @@ async function raiseIn(place: string, holder: GrantSource, locks: string[]): Pro
     const others = raisers.filter((it) => !owners.includes(it));
     const isAble = (it: Raiser): boolean =>
       owns(it) || (it.listing?.place === place && it.covers(locks));
-    const asking = Promise.all(others.flatMap((it) => (owns(it) ? [] : it.ask(registry.names))));
+    const asking = Promise.all(others.flatMap((it) => (owns(it) ? [] : it.ask(inProcess.names))));
     await waitAtMost(ASK_MS, asking);
     if (owners.every(isClosed) && !others.some(isAble)) {
       // The body may need a database that is slow or down.
@@ -145,7 +145,7 @@ async function raiseIn(place: string, holder: GrantSource, locks: string[]): Pro
     await Promise.all(blocked.map((it) => errors.delete(it) && raise(it)));
   }
   const heirs = [...rose].flatMap(([it, hasRisen]) => (hasRisen && !owners.includes(it) ? it : []));
-  for (const it of heirs) it.adopt(registry.names, place, locks);
+  for (const it of heirs) it.adopt(inProcess.names, place, locks);
   for (const [it, hasRisen] of rose) {
     if ((isNew || hasRisen) && !it.db.hasHooks()) it.role = hasRisen ? 'stores' : 'reserve';
   }

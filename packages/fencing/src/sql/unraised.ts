@@ -3,7 +3,7 @@
 import { FenceError } from '../fence-error.js';
 import type { GrantView } from '../grant-view.js';
 import type { Grant } from '../grant.js';
-import { isClosed, registry } from './raise-first.js';
+import { isClosed, inProcess } from './raise-first.js';
 import type { Raiser } from './raiser.js';
 
 const RAISE = 'start the body with await fence.raise(leadership)';
@@ -12,7 +12,7 @@ const refusals = new WeakMap<GrantView, FenceError>();
 
 /** The error with which the holder was refused, unless it has been raised since. */
 export function refusalOf(view: GrantView | undefined): FenceError | undefined {
-  return view && !registry.raised.has(view) ? refusals.get(view) : undefined;
+  return view && !inProcess.raised.has(view) ? refusals.get(view) : undefined;
 }
 
 /** `wasAccepted` says that the guard has found this token stored before. */
@@ -36,8 +36,8 @@ export function refuseUnraised(
     throw refusals.get(view);
   }
   raiser.role = undefined;
-  const [place] = registry.names.placesOf([grant.lock]);
-  if (place !== undefined) raiser.adopt(registry.names, place, [grant.lock]);
+  const [place] = inProcess.names.placesOf([grant.lock]);
+  if (place !== undefined) raiser.adopt(inProcess.names, place, [grant.lock]);
   // A leader that only logs its errors would otherwise be refused for as long as it leads.
   view.lose();
   const cause = wasAccepted
@@ -50,7 +50,7 @@ export function refuseUnraised(
 /** Returns the cause and the remedy, if the next holder would be refused too. */
 function lastingCause(lock: string, view: GrantView, raiser: Raiser): string | undefined {
   if (view.usesOtherCluster()) return `This process has clients of several clusters: ${RAISE}`;
-  if (registry.names.placesOf([lock]).length === 0) {
+  if (inProcess.names.placesOf([lock]).length === 0) {
     return `This process has not called protect() for the name: do so at its start, or ${RAISE}`;
   }
   if (isClosed(raiser)) return "The guard's pool or connection is closed: give it an open pool";
