@@ -60,11 +60,18 @@ export class Checkout {
       lib: ['lib.es2023.d.ts'],
     });
     const checker = program.getTypeChecker();
+    const isPublic = ({ valueDeclaration: it }: ts.Symbol): boolean =>
+      it === undefined || (ts.getCombinedModifierFlags(it) & ts.ModifierFlags.Protected) === 0;
     const membersOf = (type: ts.Type): readonly string[] => {
       if (type.isUnion()) return type.types.flatMap(membersOf);
       if (type.isStringLiteral()) return [type.value];
       const hasMembers = (type.flags & ts.TypeFlags.StructuredType) !== 0;
-      return hasMembers ? type.getProperties().map(({ name }) => name) : [];
+      return hasMembers
+        ? type
+            .getProperties()
+            .filter(isPublic)
+            .map(({ name }) => name)
+        : [];
     };
     const namesOf = (symbol: ts.Symbol): readonly string[] => {
       const members = membersOf(checker.getDeclaredTypeOfSymbol(symbol));
