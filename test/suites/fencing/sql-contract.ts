@@ -20,6 +20,7 @@ import { testOtherLanguages } from './sql-other-languages.js';
 import { testProtection } from './sql-protection.js';
 import { testRaiseFirst } from './sql-raise-first.js';
 import { testSharedRaises } from './sql-shared-raises.js';
+import { testTwoServers } from './sql-two-servers.js';
 import { testUnraised } from './sql-unraised.js';
 import { testResultHooks } from './sql-results.js';
 import { testTableNames } from './sql-table-names.js';
@@ -91,6 +92,7 @@ export function testSqlContract(sql: SqlAdapter) {
   describe('grants in transactions', () => testGrants(sql));
   describe('the raise before a body', () => testRaiseFirst(sql));
   describe('a holder that was not raised', () => testUnraised(sql));
+  describe('two servers with one database name', () => testTwoServers(sql));
   describe('many raises at once', () => testSharedRaises(sql));
   describe('the life of a database', () => testLife(sql.dialect));
   describe('libraries', () => testLibraries(sql));

@@ -88,9 +88,10 @@ export function storedNameOf(lock: string | LockFamily): string {
 }
 
 /**
- * Builds the parts for a table's families, of which at most one has a column, or returns undefined
- * if it has none. `isListed` is the condition that the loop's lock is one of the table's single
- * locks. `stored` is a FROM clause with that lock's row of `raftd_fence`, if its token is current.
+ * Builds the parts for a table's families, or returns undefined if it has none. `protect` allows
+ * only one with a column, whose name `storedNameOf` has put in lower case. `isListed` is the
+ * condition that the loop's lock is one of the table's single locks. `stored` is a FROM clause with
+ * that lock's row of `raftd_fence`, if its token is current.
  */
 export function familyTest(
   families: readonly LockFamily[],

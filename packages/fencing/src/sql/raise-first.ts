@@ -6,7 +6,7 @@ import { type GrantSource, partsOf, readGrant } from '../grant-source.js';
 import { type GrantView, viewOf } from '../grant-view.js';
 import { waitAtMost } from '../takeover.js';
 import { hasCode } from './errors.js';
-import { coverageOf, familyOf, type LockFamily, nameOf } from './families.js';
+import { coverageOf, familyOf } from './families.js';
 import { type Database, Protected, Raiser, type RaisingGuard } from './raiser.js';
 
 type RaiseFirst = (holder: GrantSource) => Promise<unknown> | undefined;
@@ -30,7 +30,7 @@ const UNUSABLE = 'FENCE_DAMAGED 3D000 1049 INVALID_OPERATION 42501 1044 1142'.sp
 class Registry {
   /** A pool keeps its raisers alive, even if the program has dropped their guards. */
   readonly byDb: WeakMap<object, Map<string, Raiser>> = new WeakMap();
-  /** Pools come before single connections, and newer ones before older ones. */
+  /** In the order in which they are tried: new pools first, and single connections last. */
   open: WeakRef<Raiser>[] = [];
   /** The names that this process has protected. They outlive their pools. */
   readonly names: Protected = new Protected();
@@ -49,20 +49,18 @@ export function raiserOf(db: Database, guard: RaisingGuard): Raiser {
   if (earlier !== undefined) return earlier;
   const raiser = new Raiser(db, guard);
   inProcess.byDb.set(db.identity, ofDb.set(db.schema ?? '', raiser));
-  openRaisers();
-  if (db.kind === 'pool') inProcess.open.unshift(new WeakRef(raiser));
+  if (db.kind === 'pool') putFirst(raiser);
   if (db.kind === 'connection') inProcess.open.push(new WeakRef(raiser));
   return raiser;
 }
 
-/** Call this after `unprotect`, or after `protect` with the `added` name. */
-export async function noteProtection(raiser: Raiser, added?: string | LockFamily): Promise<void> {
+/** Call this after `unprotect`, or after `protect` with the `added` names. */
+export async function noteProtection(raiser: Raiser, added?: readonly string[]): Promise<void> {
   const asked = added === undefined ? inProcess.names.namesIn() : [];
   const { place, names } = await raiser.guard.readProtected(asked);
   const isListed = (name: string): boolean => coverageOf(names)(familyOf(name)?.prefix ?? name);
   for (const it of [raiser.own, inProcess.names]) {
-    const before = it.namesIn(place);
-    it.set(place, added === undefined ? before.filter(isListed) : [...before, nameOf(added)]);
+    it.set(place, added ? [...it.namesIn(place), ...added] : it.namesIn(place).filter(isListed));
   }
   for (const it of openRaisers()) it.asking = undefined;
   // An earlier function serves the guards of a copy with another layout.
@@ -80,13 +78,14 @@ export function raisableLocksOf(holder: GrantSource): string[] {
   return parts.flatMap((part) => readGrant(part)?.lock ?? []);
 }
 
-/** Drops the raisers that are closed or collected. The others may now have to store the tokens. */
+/** It also drops the raisers that are closed or collected. */
 function openRaisers(): Raiser[] {
-  const open = inProcess.open.flatMap((it) => it.deref() ?? []).filter((it) => !isClosed(it));
-  if (open.length === inProcess.open.length) return open;
-  for (const it of open) it.role = undefined;
-  inProcess.open = open.map((it) => new WeakRef(it));
-  return open;
+  inProcess.open = inProcess.open.filter((it) => it.deref() && !isClosed(it.deref() as Raiser));
+  return inProcess.open.map((it) => it.deref() as Raiser);
+}
+
+function putFirst(raiser: Raiser): void {
+  inProcess.open = [...new Set([raiser, ...openRaisers()])].map((it) => new WeakRef(it));
 }
 
 export function isClosed({ db: { kind }, failure }: Raiser): boolean {
@@ -95,67 +94,65 @@ export function isClosed({ db: { kind }, failure }: Raiser): boolean {
 
 function raiseFirst(holder: GrantSource): Promise<unknown> | undefined {
   const locks = raisableLocksOf(holder);
-  const raises = inProcess.names.placesOf(locks).map((place) => raiseIn(place, holder, locks));
+  // After a restart of its server, one pool can have two places.
+  const started = new Map<Raiser, Promise<void>>();
+  const raise = (it: Raiser): Promise<void> =>
+    started.get(it) ?? (started.set(it, it.guard.raise(holder)).get(it) as Promise<void>);
+  const raises = inProcess.names.placesOf(locks).map((it) => raiseIn(it, holder, locks, raise));
   // Reject only after all have settled, so that no transaction outlasts the holder.
   return raises[0] && Promise.allSettled(raises).then(() => Promise.all(raises));
 }
 
 /**
- * Raises through the owners: the pools that have protected one of the names in this place. If one
- * is closed, fails or is slow, other pools ask their own databases whether they can replace it.
+ * Raises through an owner, which is a pool that has protected one of the names in this place. If
+ * they are closed, fail or are slow, the other pools ask whether they reach the same database.
  */
-async function raiseIn(place: string, holder: GrantSource, locks: string[]): Promise<void> {
-  const views = partsOf(holder).flatMap((part) => viewOf(part) ?? []);
-  const isNew = !views.some((it) => inProcess.raised.has(it));
-  const raisers = openRaisers();
-  const [rose, errors] = [new Map<Raiser, boolean>(), new Map<Raiser, unknown>()];
+async function raiseIn(
+  place: string,
+  holder: GrantSource,
+  locks: readonly string[],
+  raise: (raiser: Raiser) => Promise<void>,
+): Promise<void> {
+  const raisers = openRaisers().sort((a, b) => Number(a.db.hasHooks()) - Number(b.db.hasHooks()));
+  const [stored, errors] = [[] as Raiser[], new Map<Raiser, unknown>()];
   const started: Promise<unknown>[] = [];
-  const raise = (it: Raiser): Promise<unknown> =>
-    it.guard.raise(holder).then(
-      (hasRisen) => rose.set(it, hasRisen),
-      (error: unknown) => errors.set(it, error),
+  const start = async (it: Raiser): Promise<void> => {
+    const raising = raise(it).then(
+      () => stored.push(it) && (it.failure = undefined),
+      (error: unknown) => errors.set(it, (it.failure = error)),
     );
-  const start = (...some: Raiser[]): Promise<unknown> => {
-    const all = Promise.all(some.map(raise));
-    started.push(all);
-    return raisers.length > 1 ? waitAtMost(HELP_AFTER_MS, all) : all;
+    started.push(raising);
+    await (raisers.length > 1 ? waitAtMost(HELP_AFTER_MS, raising) : raising);
   };
-  const owns = (it: Raiser): boolean => it.own.placesOf(locks).includes(place);
-  const owners = raisers.filter((it) => owns(it) && it.role !== 'reserve');
-  const isDone = (): boolean => owners.length > 0 && owners.every((it) => rose.has(it));
-  // New owners go last and one at a time. One that finds the token stored becomes a reserve.
-  const [known, untried] = [owners.filter((it) => it.role), owners.filter((it) => !it.role)];
-  for (const some of [known, ...untried.map((it) => [it])]) await start(...some);
-  for (const it of owners) it.failure = errors.get(it);
-  if (!isDone()) {
-    const others = raisers.filter((it) => !owners.includes(it));
-    const isAble = (it: Raiser): boolean =>
-      owns(it) || (it.listing?.place === place && it.covers(locks));
-    const asking = Promise.all(others.flatMap((it) => (owns(it) ? [] : it.ask(inProcess.names))));
+  const owners = raisers.filter((it) => it.own.placesOf(locks).includes(place));
+  for (const it of owners) if (stored.length === 0) await start(it);
+  if (stored.length === 0) {
+    const hasSameName = (its: string): boolean => its.replace(/.*/, '') === place.replace(/.*/, '');
+    const mayReach = ({ own }: Raiser): boolean => !own.places[0] || own.places.some(hasSameName);
+    const others = raisers.filter((it) => !owners.includes(it) && mayReach(it));
+    const at = (test: (its: string) => boolean): Raiser[] =>
+      others.filter((it) => it.listing && test(it.listing.place) && it.covers(locks));
+    const asking = Promise.all(others.map((it) => it.ask(inProcess.names)));
     await waitAtMost(ASK_MS, asking);
-    if (owners.every(isClosed) && !others.some(isAble)) {
-      // The body may need a database that is slow or down.
-      await asking;
+    const isLost = (): boolean => owners.every(isClosed) && !at((its) => its === place)[0];
+    if (isLost()) await asking;
+    for (const it of at((its) => its === place)) if (stored.length === 0) await start(it);
+    const [own, names] = [stored[0]?.own, inProcess.names.covering(locks, place)];
+    own?.set(place, [...own.namesIn(place), ...names]);
+    if (isLost()) {
+      // The body may need a database that is down, or whose server has restarted.
       for (const it of others) if (it.db.kind === 'pool' && !it.listing) errors.set(it, it.failure);
+      const moved = at((its) => hasSameName(its) && !inProcess.names.covering(locks, its)[0]);
+      await Promise.all(moved.map(start));
     }
-    for (const it of others) if (isAble(it) && !isDone()) await start(it);
     await Promise.all(started);
-    // Another pool's user may have ended the transaction that has blocked an owner.
-    const blocked = owners.filter((it) => rose.size > 0 && hasCode(errors.get(it), 'FENCE_BUSY'));
-    await Promise.all(blocked.map((it) => errors.delete(it) && raise(it)));
   }
-  const heirs = [...rose].flatMap(([it, hasRisen]) => (hasRisen && !owners.includes(it) ? it : []));
-  for (const it of heirs) it.adopt(inProcess.names, place, locks);
-  for (const [it, hasRisen] of rose) {
-    if ((isNew || hasRisen) && !it.db.hasHooks()) it.role = hasRisen ? 'stores' : 'reserve';
-  }
+  if (stored[0] !== undefined && errors.size > 0) putFirst(stored[0]);
   for (const [it, error] of errors) {
-    it.failure = error;
-    const isReplaced = owners.includes(it) ? heirs.length > 0 : rose.size > 0;
     // The body may be about to repair the fence, or may not use this guard at all.
-    const isExcused = isReplaced || isClosed(it) || hasCode(error, ...UNUSABLE);
+    const isExcused = stored.length > 0 || isClosed(it) || hasCode(error, ...UNUSABLE);
     if (isRefusal(error) || !isExcused) throw error;
-    if (isReplaced) it.role = 'reserve';
-    else for (const view of views) it.missed.add(view);
+    if (stored.length > 0) continue;
+    for (const part of partsOf(holder)) it.missed.add(viewOf(part) as GrantView);
   }
 }

@@ -15,7 +15,7 @@ export interface Database {
 
 /** What a database says of itself. */
 export interface Listing {
-  /** Its name, and in PostgreSQL the fence's schema. Databases on several servers can share it. */
+  /** The server, a line break, and the database. The first part changes at each restart. */
   readonly place: string;
   /** The locks and families that protect a table. Locks that were not asked for may be missing. */
   readonly names: readonly string[];
@@ -24,8 +24,7 @@ export interface Listing {
 /** What a guard does for its `Raiser`. */
 export interface RaisingGuard {
   readProtected(locks: readonly string[]): Promise<Listing>;
-  /** Stores the holder's tokens. Resolves with whether a stored token rose. */
-  raise(holder: GrantSource): Promise<boolean>;
+  raise(holder: GrantSource): Promise<void>;
   readonly raiseAtOnce: RaiseAtOnce;
 }
 
@@ -39,8 +38,17 @@ export class Protected {
     return all.flatMap(([, { names }]) => names);
   }
 
+  /** The names that stand for one of these locks. */
+  covering(locks: readonly string[], place?: string): string[] {
+    return this.namesIn(place).filter((name) => locks.some(coverageOf([name])));
+  }
+
   set(place: string, names: readonly string[]): void {
     this.#places.set(place, { names: [...new Set(names)], covers: coverageOf(names) });
+  }
+
+  get places(): string[] {
+    return [...this.#places.keys()];
   }
 
   placesOf(locks: readonly string[]): string[] {
@@ -58,8 +66,6 @@ export class Raiser {
   readonly own: Protected = new Protected();
   /** The holders that have started although this pool has failed to store their tokens. */
   readonly missed: WeakSet<GrantView> = new WeakSet();
-  /** Whether it has stored the last holder's token, or another pool has done so in its place. */
-  role: 'stores' | 'reserve' | undefined;
   /** Why the last raise before a body has failed, if it has. */
   failure: unknown;
   /** The last answer to `ask`. Clear `asking` to get a new one. */
@@ -77,12 +83,6 @@ export class Raiser {
       (listing) => (this.listing = listing),
       (error: unknown) => ([this.failure, this.asking] = [error, undefined]),
     ));
-  }
-
-  /** From now on, stores the tokens of the names of a place that cover these locks. */
-  adopt(all: Protected, place: string, locks: readonly string[]): void {
-    const names = all.namesIn(place).filter((name) => locks.some(coverageOf([name])));
-    this.own.set(place, [...this.own.namesIn(place), ...names]);
   }
 
   /** Whether one of the locks is known to protect a table here. */

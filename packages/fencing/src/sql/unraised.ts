@@ -3,7 +3,7 @@
 import { FenceError } from '../fence-error.js';
 import type { GrantView } from '../grant-view.js';
 import type { Grant } from '../grant.js';
-import { isClosed, inProcess } from './raise-first.js';
+import { inProcess, isClosed, noteProtection } from './raise-first.js';
 import type { Raiser } from './raiser.js';
 
 const RAISE = 'start the body with await fence.raise(leadership)';
@@ -16,12 +16,12 @@ export function refusalOf(view: GrantView | undefined): FenceError | undefined {
 }
 
 /** `wasAccepted` says that the guard has found this token stored before. */
-export function refuseUnraised(
+export async function refuseUnraised(
   grant: Grant,
   view: GrantView,
   raiser: Raiser,
   wasAccepted: boolean,
-): never {
+): Promise<never> {
   // As a `cause`, its code would be taken for that of this transaction.
   const failure = raiser.failure instanceof Error ? ` Last error: ${raiser.failure.message}` : '';
   const problem =
@@ -35,9 +35,9 @@ export function refuseUnraised(
     );
     throw refusals.get(view);
   }
-  raiser.role = undefined;
-  const [place] = inProcess.names.placesOf([grant.lock]);
-  if (place !== undefined) raiser.adopt(inProcess.names, place, [grant.lock]);
+  // This pool has received the lock, so it may store the next holder's token.
+  const names = inProcess.names.covering([grant.lock]);
+  if (names.length > 0) await noteProtection(raiser, names).catch(() => undefined);
   // A leader that only logs its errors would otherwise be refused for as long as it leads.
   view.lose();
   const cause = wasAccepted
