@@ -47,7 +47,7 @@ export function testTwoServers(sql: SqlAdapter) {
     for (const url of [sql.url(), second.url]) await migrate(url);
     const fences = [guardAt(), guardAt(second.url)];
     const down = vi.spyOn(fences[1], 'readProtected').mockRejectedValue(new Error('it is down'));
-    await expect(client.lock(name).acquire()).rejects.toThrow('it is down');
+    await expect(client.lock(name).acquire()).rejects.toThrow(/it is down.*close its pool/);
     down.mockRestore();
     expect(await raisedIn(...fences)).toEqual([true, true]);
   });
@@ -56,6 +56,15 @@ export function testTwoServers(sql: SqlAdapter) {
     await migrate(second.url);
     await second.restart();
     expect(await raisedIn(guardAt(second.url))).toEqual([true]);
+  });
+
+  test('once the pool of a database that is down is closed, bodies start', async () => {
+    await migrate(sql.url());
+    const down = poolAt(sql, second.url.replace(/\/\/\w+/, '//nobody'));
+    sql.fence({}, down);
+    await expect(client.lock(name).run(() => 'started')).rejects.toThrow('close its pool');
+    await down.end();
+    expect(await client.lock(name).run(() => 'started')).toBe('started');
   });
 
   test('unprotect on one leaves the names of the other', async () => {

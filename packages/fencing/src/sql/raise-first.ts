@@ -8,6 +8,7 @@ import { waitAtMost } from '../takeover.js';
 import { hasCode } from './errors.js';
 import { coverageOf, familyOf } from './families.js';
 import { type Database, Protected, Raiser, type RaisingGuard } from './raiser.js';
+import { withAdvice } from './remedies.js';
 
 type RaiseFirst = (holder: GrantSource) => Promise<unknown> | undefined;
 
@@ -26,6 +27,8 @@ const CLOSED = {
 };
 /** The fence or database is gone, a single connection is in use, or the user may not write. */
 const UNUSABLE = 'FENCE_DAMAGED 3D000 1049 INVALID_OPERATION 42501 1044 1142'.split(' ');
+const MAY_BE_NEEDED =
+  'The pool of protect() is closed, and this may be its database: restore it, or close its pool';
 
 class Registry {
   /** A pool keeps its raisers alive, even if the program has dropped their guards. */
@@ -141,7 +144,8 @@ async function raiseIn(
     own?.set(place, [...own.namesIn(place), ...names]);
     if (isLost()) {
       // The body may need a database that is down, or whose server has restarted.
-      for (const it of others) if (it.db.kind === 'pool' && !it.listing) errors.set(it, it.failure);
+      const silent = others.filter((it) => it.db.kind === 'pool' && !it.listing);
+      for (const it of silent) errors.set(it, withAdvice(it.failure, MAY_BE_NEEDED));
       const moved = at((its) => hasSameName(its) && !inProcess.names.covering(locks, its)[0]);
       await Promise.all(moved.map(start));
     }
