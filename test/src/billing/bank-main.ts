@@ -151,9 +151,10 @@ async function payInterest(job: GrantSource, night: number): Promise<void> {
         await db.query(`INSERT INTO transfers VALUES ('interest/${night}/${id}', NULL, ${id}, 1)`);
       }
     };
-    await client
-      .locks(ids.map((id) => `account/${id}`))
-      .run((locks) => transact('write', [job, locks], work));
+    await client.locks(ids.map((id) => `account/${id}`)).run(async (locks) => {
+      if (checks === 'one') await fence.raise(locks);
+      await transact('write', [job, locks], work);
+    });
   }
   report({ type: 'paid interest' });
 }
