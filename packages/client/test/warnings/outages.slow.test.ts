@@ -192,7 +192,9 @@ test.for([
 test('an outage prints nothing for work that has ended, or for a job with onNotice', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const [client, events] = [await cluster.connect(), []];
-    await client.election('e').run(() => cluster.advance(1_000));
+    const stop = new AbortController();
+    const body = () => cluster.advance(1_000).then(() => stop.abort());
+    await client.election('e').run({ signal: stop.signal }, body);
     const onNotice = ({ event }) => event.includes('cluster') && events.push(event);
     client.schedule('j', { ...JOB, onNotice }, Date).catch(Date);
     await outage(cluster, 'stop', ['n1'], 30_000);
