@@ -18,7 +18,7 @@ interface Waiting extends PromiseWithResolvers<boolean | undefined> {
 
 const MAX_LOCKS = 32;
 /** After this time, the connection may be dead, or all connections may belong to old holders. */
-const GIVE_UP_MS = 3_000;
+const GIVE_UP_MS = 10_000;
 
 export class SharedRaises {
   readonly #raiseAtOnce: RaiseAtOnce;
