@@ -27,6 +27,9 @@ type Locked = (
   work: (db: Connection) => Promise<unknown>,
 ) => Promise<unknown>;
 
+/** Connects for one turn, because a process with clients of several clusters raises no token. */
+type Side = (clients: Client[]) => Promise<Locked>;
+
 interface Row {
   readonly workers: number;
   run(locked: Locked, worker: number): Promise<unknown>;
@@ -67,13 +70,12 @@ export async function measureTransfers(context: Context, baseline?: string): Pro
   await using oldThree = baseline === undefined ? undefined : await startRaftd({ bin: baseline });
   await using server = await startPostgres();
   const pools: pg.Pool[] = [];
-  const clients: Client[] = [];
   const openBank = async (): Promise<pg.Pool> => {
     const pool = await createBank(server.url, `bank${pools.length}`);
     pools.push(pool);
     return pool;
   };
-  const guarded = async (cluster: Cluster): Promise<Locked> => {
+  const guarded = async (cluster: Cluster): Promise<Side> => {
     await using load = new LoadGenerator(cluster);
     await passRetention(load, RUN_MANY);
     const { addresses, clientModule } = await cluster.target();
@@ -84,22 +86,26 @@ export async function measureTransfers(context: Context, baseline?: string): Pro
     const prefix = `${schema}/account/`;
     await fence.protect('accounts', { prefix, column: 'id' });
     await fence.protect('transfers', { prefix });
-    const first = clients.length;
-    while (clients.length < first + WORKERS) clients.push(await library.connect(addresses));
-    return (worker, accounts, work) => {
-      const client = clients[first + worker] as Client;
-      const names = accounts.map((id) => `${prefix}${id}`);
-      const locks = names.length === 1 ? client.lock(names[0] as string) : client.locks(names);
-      return (locks as Locks).run((held) => fence.write(held, work));
+    return async (clients) => {
+      while (clients.length < WORKERS) clients.push(await library.connect(addresses));
+      return (worker, accounts, work) => {
+        const client = clients[worker] as Client;
+        const names = accounts.map((id) => `${prefix}${id}`);
+        const locks = names.length === 1 ? client.lock(names[0] as string) : client.locks(names);
+        return (locks as Locks).run((held) => fence.write(held, work));
+      };
     };
   };
   try {
+    // An older guard raises only if it has protected a table before any newer one.
+    const oldSide = old && (await guarded(old));
+    const advisory = withAdvisoryLocks(await openBank());
     await compare(context, {
       raftd: await guarded(single),
-      ...(old !== undefined && { [BASELINE]: await guarded(old) }),
+      ...(oldSide !== undefined && { [BASELINE]: oldSide }),
       'raftd, three nodes': await guarded(three),
       ...(oldThree !== undefined && { [`${BASELINE}, three nodes`]: await guarded(oldThree) }),
-      'PostgreSQL advisory locks': withAdvisoryLocks(await openBank()),
+      'PostgreSQL advisory locks': () => Promise.resolve(advisory),
     });
     for (const pool of pools) {
       const sum = await pool.query<{ sum: string }>('SELECT sum(balance) FROM accounts');
@@ -107,7 +113,7 @@ export async function measureTransfers(context: Context, baseline?: string): Pro
       if (change !== 0) throw new Error(`the total of the accounts changed by ${change}`);
     }
   } finally {
-    await Promise.all([...clients.map((it) => it.close()), ...pools.map((it) => it.end())]);
+    await Promise.all(pools.map((it) => it.end()));
   }
 }
 
@@ -168,11 +174,15 @@ function update(locked: Locked, count: number): Promise<unknown> {
 /** The variants take turns in every round, so that machine noise affects them all. */
 async function compare(
   { figures, rounds, measureMs, printProgress }: Context,
-  sides: Readonly<Record<string, Locked>>,
+  sides: Readonly<Record<string, Side>>,
 ): Promise<void> {
   for (const [name, row] of Object.entries(ROWS)) {
     for (let round = 0; round < rounds; round += 1) {
-      for (const [system, locked] of Object.entries(sides)) {
+      for (const [system, side] of Object.entries(sides)) {
+        const clients: Client[] = [];
+        await using stack = new AsyncDisposableStack();
+        stack.defer(async () => void (await Promise.all(clients.map((it) => it.close()))));
+        const locked = await side(clients);
         await perSecond(locked, row, (round === 0 ? 5 : 1) * measureMs);
         const rate = await perSecond(locked, row, 5 * measureMs);
         figures.add('transfers', name, system, rate);
