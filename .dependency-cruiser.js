@@ -86,7 +86,7 @@ const CLIENT_FOLDERS = [
  * before it, types too.
  */
 const JOB_FOLDERS = ['timing', 'stored', 'operators', 'worker'];
-const CLIENT_ENTRY_POINTS = ['index', 'internal', 'opentelemetry', 'prometheus'];
+const CLIENT_ENTRY_POINTS = ['index', 'internal', 'nestjs', 'opentelemetry', 'prometheus'];
 
 const CLIENT = '^packages/client/src/';
 const WORKSPACE = '^(packages/[^/]+|sim|bench|test|scripts)/';

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-import { filesOf } from '../../src/guide.js';
 import { codeOf, docsPage, pagesIn, stepsOf } from '../../src/page.js';
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -20,12 +19,6 @@ test('every signal handler in the manual takes SIGINT and SIGTERM, also a second
 test('the guide that raises blockedMaxMs gives the matching idleTimeoutMs', () => {
   const page = docsPage('guides/ttl');
   expect(page).toContain(`idleTimeoutMs: ${/blockedMaxMs: ([\d_]+)/.exec(page)[1]}`);
-});
-
-test("the NestJS guide's logger prints the module's warning", () => {
-  const files = filesOf(docsPage('guides/frameworks'));
-  const [, level] = /Logger\.(\w+)\(/.exec(files.get('raftd.module.ts'));
-  expect(/logger: \[.*\]/.exec(files.get('main.ts'))[0]).toContain(level);
 });
 
 test('no transcript waits in a loop or hides output', () => {

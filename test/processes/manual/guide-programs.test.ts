@@ -36,7 +36,7 @@ const TARBALL = `raftd-${version}.tgz`;
 
 /** What the pages install. */
 const PACKAGES = [
-  ...['@nestjs/common@12.7.2', '@nestjs/core@12.7.0', '@nestjs/schedule@12.0.4'],
+  ...['@nestjs/common@12.9.0', '@nestjs/core@12.9.0', '@nestjs/schedule@12.0.5'],
   '@opentelemetry/api@1.9.1',
   '@opentelemetry/exporter-trace-otlp-http@0.223.3',
   '@opentelemetry/resources@2.12.2',
@@ -213,18 +213,19 @@ describe('from the packed package', { concurrent: true }, () => {
     await context.expect(followGuide(page, directory, prelude)).resolves.toBeUndefined();
   });
 
-  test('the decorator of the NestJS guide calls the same methods as @Cron', async () => {
+  test('raftd/nestjs, and the module that 2.0.0 had users copy, call what @Cron calls', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
     const flags = { module: 'esnext', experimentalDecorators: true, emitDecoratorMetadata: true };
-    const module = filesOf(docsPage('guides/frameworks')).get('raftd.module.ts');
+    const page = await execute(ROOT, 'git', 'show', 'e3213ef7:docs/guides/frameworks.md');
+    const module = filesOf(page).get('raftd.module.ts');
     const directory = project({
       'raftd.module.mjs': ts.transpile(module.replace('@raftd/client', 'raftd'), flags),
       'app.mjs': readFileSync(join(ROOT, 'test/processes/packaging/installed/nest-providers.mjs')),
     });
     const command = ['env', `RAFTD_ENDPOINTS=${cluster.endpoints}`, process.execPath, 'app.mjs'];
-    const { nest, guide } = JSON.parse(await execute(directory, ...command));
-    expect(nest.calls).toContain('factory true 30');
-    expect(guide).toEqual(nest);
+    const { nest, copied, shipped } = JSON.parse(await execute(directory, ...command));
+    expect(nest.calls).toContain('factory true');
+    expect({ copied, shipped }).toEqual({ copied: nest, shipped: nest });
   });
 
   test('a second job in the service of the cron guide runs once, although it blocks', async (context) => {

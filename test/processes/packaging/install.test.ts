@@ -39,7 +39,7 @@ const SUBPATHS = Object.keys(MANIFEST.exports)
   .map((subpath) => `raftd${subpath.slice(1)}`);
 /** The subpaths that must work without an optional peer. */
 const WITHOUT_DRIVERS = SUBPATHS.filter(
-  (path) => !/(postgres|mysql|sqlite|mongodb|s3|opentelemetry)$/.test(path),
+  (path) => !/(postgres|mysql|sqlite|mongodb|s3|opentelemetry|nestjs)$/.test(path),
 );
 const ORMS = ['@prisma/client', '@prisma/adapter-pg'];
 const INSTALL_MS = 1_200_000;
@@ -361,7 +361,9 @@ describe('installed from npm pack', () => {
       const versions = {
         ...fencing.devDependencies,
         ...Object.fromEntries(ORMS.map((name) => [name, tests.devDependencies[name]])),
-        '@opentelemetry/api': client.devDependencies['@opentelemetry/api'],
+        ...Object.fromEntries(
+          Object.keys(client.peerDependencies).map((name) => [name, client.devDependencies[name]]),
+        ),
         typescript: OLDEST_TYPESCRIPT,
         // The types of Node.js 26 need a newer TypeScript than raftd's do.
         '@types/node': '20.19.43',

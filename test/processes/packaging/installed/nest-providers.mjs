@@ -1,11 +1,12 @@
-// Gives a method of each kind of NestJS provider first @Cron and then the guide's @ClusterCron,
-// and prints how each of the two has called them.
+// Gives a method of each kind of NestJS singleton @Cron, and then each of two @ClusterCron, and
+// prints how the decorators have called them.
 
 import { setTimeout } from 'node:timers/promises';
-import { Controller, Dependencies, Injectable, Module, Scope } from '@nestjs/common';
+import { Controller, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { Cron, ScheduleModule } from '@nestjs/schedule';
-import { ClusterCron, RaftdModule } from './raftd.module.mjs';
+import * as shippedModule from 'raftd/nestjs';
+import * as copiedModule from './raftd.module.mjs';
 
 const cron = '* * * * * *';
 
@@ -14,8 +15,8 @@ async function callsWith(decorator, module) {
   const provider = (name, ...decorators) => {
     class Provider {
       isConstructed = true;
-      run(days = 30) {
-        calls.push(`${name} ${this.isConstructed} ${days}`);
+      run() {
+        calls.push(`${name} ${this.isConstructed}`);
       }
     }
     const { prototype } = Provider;
@@ -24,12 +25,8 @@ async function callsWith(decorator, module) {
     return Provider;
   };
   const plain = provider('plain');
-  const request = provider('request', Injectable({ scope: Scope.REQUEST }));
-  const transient = provider('transient', Injectable({ scope: Scope.TRANSIENT }));
   const providers = [
-    ...[plain, request, transient, class extends provider('inherited') {}],
-    provider('uses-request', Dependencies(request)),
-    provider('uses-transient', Dependencies(transient)),
+    ...[plain, class extends provider('inherited') {}],
     { provide: 'alias', useExisting: plain },
     { provide: 'class', useClass: provider('class') },
     { provide: 'value', useValue: new (provider('value'))() },
@@ -43,11 +40,13 @@ async function callsWith(decorator, module) {
   const logger = { log() {}, error: console.error, warn: (text) => warnings.push(text) };
   process.on('warning', ({ code }) => warnings.push(code));
   const app = await NestFactory.createApplicationContext(App, { logger });
-  while (calls.filter((call) => call.startsWith('plain')).length < 4) await setTimeout(50);
+  while (calls.filter((call) => call.startsWith('plain')).length < 3) await setTimeout(50);
   await app.close();
   return { calls: [...new Set(calls)].sort(), warnings: warnings.length };
 }
 
 const nest = await callsWith(() => Cron(cron), ScheduleModule.forRoot());
-const guide = await callsWith((name) => ClusterCron(name, { cron }), RaftdModule);
-process.stdout.write(JSON.stringify({ nest, guide }));
+const callsOf = ({ ClusterCron, RaftdModule }) =>
+  callsWith((name) => ClusterCron(name, { cron }), RaftdModule);
+const [copied, shipped] = [await callsOf(copiedModule), await callsOf(shippedModule)];
+process.stdout.write(JSON.stringify({ nest, copied, shipped }));
