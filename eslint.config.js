@@ -107,7 +107,6 @@ export default tseslint.config(
       'packages/{cli,node}/**',
       'packages/client/src/process/**',
       'packages/fencing/src/{sql/unhandled,warnings}.ts',
-      'packages/transport/src/tls/certificate-fields.ts',
     ],
     rules: {
       'no-restricted-globals': globals(['process']),

@@ -41,9 +41,9 @@ requireNode(manifest.engines.node);
 const installed = installPackages();
 if (!process.argv.includes('--install')) await compileSources(installed);
 
-/** `range` has the form >=MAJOR. */
+/** `range` has the form >=VERSION. */
 function requireNode(range) {
-  if (Number.parseInt(process.versions.node, 10) < Number(range.slice(2)))
+  if (process.versions.node.localeCompare(range.slice(2), 'en', { numeric: true }) < 0)
     fail(`Node.js ${range} is required; this is ${process.versions.node}.`);
 }
 

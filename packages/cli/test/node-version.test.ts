@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { startNode } from '@raftd/node';
 import { expect, test } from 'vitest';
+import manifest from '../package.json' with { type: 'json' };
 
 function runAs(version: string, program: string) {
   const bin = fileURLToPath(new URL(`../bin/${program}.js`, import.meta.url));
@@ -9,10 +11,23 @@ function runAs(version: string, program: string) {
   return spawnSync(process.execPath, args, { encoding: 'utf8' });
 }
 
-test.each(['raftd', 'raftctl'])('%s refuses Node.js 24, and runs on 26.0', (program) => {
-  expect(runAs('24.16.0', program)).toMatchObject({
-    status: 1,
-    stderr: expect.stringMatching(/needs Node\.js 26 or later, but .* is 24\.16\.0; upgrade/),
-  });
-  expect(runAs('26.0.0', program)).toMatchObject({ status: 0, stderr: '' });
+const OLDEST = manifest.engines.node.slice(2);
+
+test.each(['raftd', 'raftctl'])('%s runs only on the releases in `engines`', (program) => {
+  for (const version of ['24.16.0', '26.9.0', '26.12.0']) {
+    expect(runAs(version, program)).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(`needs Node.js ${OLDEST} or later, but .* is ${version}; upg`),
+    });
+  }
+  for (const version of [OLDEST, '26.100.0'])
+    expect(runAs(version, program)).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('startNode refuses an earlier release too', async () => {
+  const own = Object.getOwnPropertyDescriptor(process.versions, 'node');
+  Object.defineProperty(process.versions, 'node', { value: '26.12.0' });
+  const started = startNode({});
+  Object.defineProperty(process.versions, 'node', own);
+  await expect(started).rejects.toThrow(`needs Node.js ${OLDEST} or later`);
 });

@@ -66,7 +66,9 @@ clusterTest('each kind of singleton runs its job once for a tick, and gets it', 
   await cluster.advance(7_000);
   for (const app of apps) await app.close();
   const names = ['controller', 'factory', 'inherited', 'overriding', 'plain', 'value'];
-  expect(calls.sort()).toEqual(names.map((name) => `${name}@2026-01-01T00:00:05.000Z true`));
+  expect(calls.sort((one, other) => one.localeCompare(other))).toEqual(
+    names.map((name) => `${name}@2026-01-01T00:00:05.000Z true`),
+  );
 });
 
 clusterTest('a job that throws fails its tick, and runs the next', async (cluster) => {

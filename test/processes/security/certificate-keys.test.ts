@@ -1,22 +1,12 @@
-// Reading certificates, which differs between versions of Node.js. Some crash when they convert a
-// certificate with a key on certain curves to an object.
+// Certificates with unusual keys and names. Node.js before 26.12.1 crashes on some curves.
 
 import { X509Certificate } from 'node:crypto';
-import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect, createSecureContext, createServer, TLSSocket } from 'node:tls';
 import { startCluster } from '@raftd/scripts';
-import {
-  certificateFields,
-  peerCertificate,
-  readCertificateSafely,
-  remoteOf,
-  TlsDialer,
-  verifiedCertificate,
-} from '@raftd/transport';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { remoteOf } from '@raftd/transport';
+import { afterAll, expect, test } from 'vitest';
 
 import { CA, OpenSsl } from '../../src/certificate-layouts.js';
 import { httpGet } from '../../src/http-get.js';
@@ -85,108 +75,9 @@ test.each([
   ['/CN=admin/CN=other', {}],
 ])('the subject %j has the identity %j with every type of key', (subject, identity) => {
   const by = ssl.issue('root', { extensions: CA });
-  const certificates = KEYS.map(
-    (algorithm) =>
-      new X509Certificate(ssl.issue('', { by, subject, algorithm, extensions: SERVER }).cert),
-  );
-  const { subject: names, subjectaltname, ext_key_usage } = certificates[0].toLegacyObject();
-  for (const certificate of certificates) {
-    const fields = certificateFields(certificate);
-    const { raw, fingerprint256 } = certificate;
-    expect(fields.subject).toEqual(names);
-    expect(fields).toMatchObject({
-      subjectaltname,
-      ext_key_usage,
-      raw,
-      fingerprint256,
-    });
+  for (const algorithm of KEYS) {
+    const { cert } = ssl.issue('', { by, subject, algorithm, extensions: SERVER });
+    const fields = new X509Certificate(cert).toLegacyObject();
     expect(remoteOf('', fields, () => false)).toEqual({ address: '', ...identity });
   }
-});
-
-test.each([
-  ['TLSv1.2', 'rsa:2048'],
-  ['TLSv1.3', onCurve('P-256')],
-])('with %s and %s, both sides read what Node.js reads', async (maxVersion, algorithm) => {
-  const options = (name: string) => ({
-    ...ssl.issue(name, { algorithm, extensions: SERVER }),
-    ...{ maxVersion, requestCert: true, rejectUnauthorized: false },
-  });
-  const server = createServer(options('server')).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const client = connect(server.address().port, '127.0.0.1', options('client'));
-  const [accepted] = await once(server, 'secureConnection');
-  for (const socket of [client, accepted]) {
-    onTestFinished(() => void socket.destroy());
-    expect(peerCertificate(socket)).toEqual(socket.getPeerCertificate());
-    expect(peerCertificate(socket)).toBe(peerCertificate(socket));
-  }
-});
-
-/** Returns a function that makes a verified handshake with a host, and gives both sockets. */
-async function serve(hosts: string[], maxVersion: string) {
-  const by = ssl.issue('root', { extensions: CA });
-  const extensions = [`subjectAltName=${hosts.map((host) => `DNS:${host}`)}`];
-  const own = { ...ssl.issue('server', { by, extensions }), ca: by.cert, maxVersion };
-  const server = createServer({ ...own, requestCert: true }).listen(0, '127.0.0.1');
-  // A client that closes early can reset the connection.
-  server.on('secureConnection', (socket) => socket.on('error', () => undefined));
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const user = ssl.issue('client', { by });
-  const context = createSecureContext({ ...user, ca: by.cert });
-  return async (servername: string) => {
-    const options = new TlsDialer({ context: () => context, servername }).optionsFor('', undefined);
-    const client = connect(server.address().port, '127.0.0.1', options);
-    readCertificateSafely(client);
-    const ends = [once(server, 'secureConnection'), once(client, 'secureConnect')];
-    const [[accepted]] = await Promise.all(ends);
-    const sockets = [client, accepted];
-    const names = () => sockets.map((socket) => verifiedCertificate(socket)?.subject.CN);
-    return { accepted, names, [Symbol.dispose]: () => sockets.forEach((it) => it.destroy()) };
-  };
-}
-
-const hostOf = (length: number) => 'a'.repeat(length).replace(/a{63}(?=a)/g, `${'a'.repeat(62)}.`);
-
-test.each(['TLSv1.2', 'TLSv1.3'])('%s works with host names of every length', async (version) => {
-  for (let first = 1; first <= 253; first += 23) {
-    const hosts = Array.from({ length: 23 }, (_, at) => hostOf(first + at));
-    const handshake = await serve(hosts, version);
-    for (const host of hosts) {
-      using pair = await handshake(host);
-      expect(pair.names(), `${host.length} characters`).toEqual(['server', 'client']);
-    }
-  }
-});
-
-test('1,000 handshakes succeed with TLS 1.2, whose sessions have random bytes', async () => {
-  const handshake = await serve(['localhost'], 'TLSv1.2');
-  for (let count = 0; count < 1_000; count += 1) {
-    using pair = await handshake('localhost');
-    expect(pair.names()).toEqual(['server', 'client']);
-  }
-});
-
-test.each([
-  ['has another header', (it) => Buffer.concat([Buffer.from('\0nodejs:tls:session:2\0'), it])],
-  ['is cut short', (it) => it.subarray(0, -1)],
-  ['has a damaged certificate', () => Buffer.from('3004a3023000', 'hex')],
-])('a session that %s fails one connection, where sessions are read', async (_, change) => {
-  const handshake = await serve(['localhost'], 'TLSv1.3');
-  using before = await handshake('localhost');
-  const session = change(before.accepted.getSession());
-  const spy = vi.spyOn(TLSSocket.prototype, 'getSession').mockReturnValue(session);
-  onTestFinished(() => spy.mockRestore());
-  const outbound = await handshake('localhost').then(
-    (pair) => pair[Symbol.dispose](),
-    (error) => error.code,
-  );
-  const isRead = spy.mock.calls.length > 0;
-  expect(outbound).toBe(isRead ? 'CERT_UNREADABLE' : undefined);
-  expect(before.names()[1]).toBe(isRead ? undefined : 'client');
-  spy.mockRestore();
-  using after = await handshake('localhost');
-  expect(after.names()).toEqual(['server', 'client']);
 });

@@ -6,7 +6,7 @@ import {
   variableOf,
 } from '@raftd/node/internal';
 import { intendedPath } from '@raftd/node/internal/values';
-import { certificateFields, commonName, readPems } from '@raftd/transport';
+import { commonName, readPems } from '@raftd/transport';
 import type { ConfigFile } from './config-file.js';
 
 const FILE_KEYS = ['tls-ca', 'tls-cert', 'tls-key'] as const;
@@ -45,7 +45,7 @@ export function withoutClientVariables(
 function nameIn(path: string): string | undefined {
   try {
     const { cert = '' } = readPems({ cert: intendedPath(path) });
-    return commonName(certificateFields(new X509Certificate(cert)));
+    return commonName(new X509Certificate(cert).toLegacyObject());
   } catch {
     return undefined;
   }

@@ -3,7 +3,6 @@ import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
 import {
   CertificateError,
-  certificateFields,
   commonName,
   type HandshakeFailure,
   isServerCertificate,
@@ -60,7 +59,7 @@ export async function areCompatible(
 export function namesHost({ chain: [own] }: LoadedCertificates, host: string): boolean {
   if (own === undefined) return false;
   if (isIP(host) !== 0) return own.checkIP(host) !== undefined;
-  return checkServerIdentity(host, certificateFields(own)) === undefined;
+  return checkServerIdentity(host, own.toLegacyObject()) === undefined;
 }
 
 function validityProblem({ validFrom, validTo }: X509Certificate): string | undefined {
@@ -69,7 +68,7 @@ function validityProblem({ validFrom, validTo }: X509Certificate): string | unde
 }
 
 function identityProblem(own: X509Certificate, id: string): string | undefined {
-  const fields = certificateFields(own);
+  const fields = own.toLegacyObject();
   const name = commonName(fields);
   if (name !== id) return `has the common name "${name ?? ''}", but must name this node, ${id}`;
   if (isServerCertificate(fields) && fields.ext_key_usage?.includes(CLIENT_AUTH) !== false)

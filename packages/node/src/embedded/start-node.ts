@@ -40,6 +40,7 @@ export interface EmbeddedNode {
 export async function startNode(options: NodeOptions): Promise<EmbeddedNode> {
   if (arguments[1] !== undefined)
     throw new NodeError('INVALID_VALUE', 'startNode takes one argument, which has all options');
+  requireNode(process.versions);
   const launch = checkOptions(options, process.env);
   const { signal, onError = warn, execArgv = [] } = options;
   signal?.throwIfAborted();
@@ -62,6 +63,15 @@ export async function startNode(options: NodeOptions): Promise<EmbeddedNode> {
   const close = (): Promise<void> => child.close();
   const { id, address, endpoints } = started;
   return { id, address, endpoints, pid, closed, close, [Symbol.asyncDispose]: close };
+}
+
+/** Earlier releases of Node.js crash on a client's certificate with certain keys. */
+const OLDEST_NODE = '26.12.1';
+
+function requireNode({ node, bun, deno }: NodeJS.ProcessVersions): void {
+  if (bun || deno || node.localeCompare(OLDEST_NODE, 'en', { numeric: true }) >= 0) return;
+  const message = `raftd needs Node.js ${OLDEST_NODE} or later, but this is ${node}`;
+  throw new NodeError('INVALID_VALUE', message);
 }
 
 function warn(error: NodeError | undefined, thrown?: unknown): void {

@@ -1,9 +1,7 @@
-import type { ClientRequest } from 'node:http';
 import { errorBody, type ErrorBody, RELEASE, SUBPROTOCOL } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from '../peers/resolver.js';
-import { readCertificateSafely } from '../tls/certificate-fields.js';
 import type { TlsDialer } from '../tls/tls-dialer.js';
 
 /**
@@ -116,15 +114,10 @@ export function dial(
   const headers = { ...options.headers, [RELEASE_HEADER]: RELEASE };
   // `lookup` is not a `ws` option, but it takes effect because `ws` forwards unknown options to
   // `http.request`.
-  const withLookup = { ...options, headers, ...secure, ...(secure && { finishRequest }), lookup };
+  const withLookup = { ...options, headers, ...secure, lookup };
   const socket = new NamedCloseSocket(url, [SUBPROTOCOL], withLookup);
   tls?.observe(address, socket);
   return socket;
-}
-
-function finishRequest(request: ClientRequest): void {
-  request.on('socket', readCertificateSafely);
-  request.end();
 }
 
 /** Returns a binary message's bytes, or undefined for a text message. */

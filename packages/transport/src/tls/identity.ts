@@ -1,8 +1,7 @@
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { errorBody, type ErrorBody, type Remote } from '@raftd/protocol';
-import { peerCertificate, readingOf } from './certificate-fields.js';
-import { certificateProblem, UNREADABLE } from './problems.js';
+import { certificateProblem } from './problems.js';
 
 /** The organizational unit that marks a node certificate. */
 export const NODE_UNIT = 'raftd-node';
@@ -45,20 +44,30 @@ export function isEncrypted(socket: Socket): socket is TLSSocket {
   return 'encrypted' in socket;
 }
 
+const presented = new WeakMap<TLSSocket, PeerCertificate | undefined>();
+
+/**
+ * The certificate that the other side presented, valid or not. Call it after the handshake. The
+ * result is cached, because a node's port does not allow a second handshake.
+ */
+export function peerCertificate(socket: TLSSocket): PeerCertificate | undefined {
+  if (!presented.has(socket)) {
+    const fields = socket.getPeerCertificate() as PeerCertificate | null;
+    presented.set(socket, fields?.raw === undefined ? undefined : fields);
+  }
+  return presented.get(socket);
+}
+
 /** The other side's certificate, if it presented one that the CA has signed. */
 export function verifiedCertificate(socket: Socket): PeerCertificate | undefined {
   return isEncrypted(socket) && socket.authorized ? peerCertificate(socket) : undefined;
 }
 
-/** The error for a certificate that was presented but is not valid, or cannot be read. */
+/** The error for a certificate that was presented but is not valid. */
 export function certificateRefusal(socket: Socket): ErrorBody | undefined {
-  if (!isEncrypted(socket)) return undefined;
-  const { certificate, problem } = readingOf(socket);
-  if (problem !== undefined) {
-    const details = { reason: UNREADABLE, name: '' };
-    return errorBody('TLS_FAILED', `the node rejected the certificate: ${problem}`, details);
-  }
-  if (socket.authorized || certificate === undefined) return undefined;
+  if (!isEncrypted(socket) || socket.authorized) return undefined;
+  const certificate = peerCertificate(socket);
+  if (certificate === undefined) return undefined;
   const reason = String(socket.authorizationError);
   const name = (commonName(certificate) ?? '').slice(0, 64);
   const message = `the node rejected the certificate of "${name}": ${certificateProblem(reason)}`;

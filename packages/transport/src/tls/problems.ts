@@ -3,9 +3,6 @@ import { errorBody, type ErrorBody } from '@raftd/protocol';
 /** The HTTP header in the response to an unencrypted request on a port that requires TLS. */
 export const TLS_REQUIRED_HEADER = 'raftd-tls-required';
 
-/** The reason for a certificate that raftd cannot read. */
-export const UNREADABLE = 'CERT_UNREADABLE';
-
 const UNTRUSTED = 'it is not signed by a trusted CA; check --tls-ca';
 
 const PROBLEMS: Readonly<Record<string, string>> = {
@@ -38,8 +35,7 @@ export function tlsError(failure: NodeJS.ErrnoException, address: string): Error
     return errorBody('TLS_FAILED', message, { address, reason: 'NOT_TLS' });
   }
   const isWrongName = reason === 'ERR_TLS_CERT_ALTNAME_INVALID';
-  const known = reason === UNREADABLE ? failure.message : PROBLEMS[reason];
-  const problem = isWrongName ? `it has the wrong name. ${failure.message}` : known;
+  const problem = isWrongName ? `it has the wrong name. ${failure.message}` : PROBLEMS[reason];
   if (problem === undefined) return undefined;
   const message = `rejected the certificate of ${address}: ${problem}`;
   return errorBody('TLS_FAILED', message, { address, reason });

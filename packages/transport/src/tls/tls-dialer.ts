@@ -34,7 +34,6 @@ export class TlsDialer {
   /**
    * The TLS options for `address`, or undefined to connect without TLS. With `node`, the
    * certificate must name that id instead of the host, because a node's addresses may change.
-   * Pass the socket to `readCertificateSafely`.
    */
   optionsFor(address: string, node: string | undefined): ConnectionOptions | undefined {
     if (this.#plain.has(address)) return undefined;

@@ -1,6 +1,5 @@
 import { Duplex } from 'node:stream';
 import { connect, type TLSSocket } from 'node:tls';
-import { readCertificateSafely } from './certificate-fields.js';
 import type { LoadedCertificates } from './certificates.js';
 import { TlsDialer } from './tls-dialer.js';
 import { createTlsServer } from './tls-server.js';
@@ -42,7 +41,6 @@ export function trialHandshake(
       .emit('connection', serverEnd);
     const options = new TlsDialer({ context: () => client.context }).optionsFor('', id);
     const socket = connect({ ...options, socket: clientEnd });
-    readCertificateSafely(socket);
     socket.on('error', fail).on('data', () => resolve(verdict));
   }).finally(() => {
     serverEnd.destroy();

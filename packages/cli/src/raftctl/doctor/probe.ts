@@ -5,7 +5,7 @@ import type { TLSSocket } from 'node:tls';
 import type { ClusterStatus, ConnectOptions } from '@raftd/client';
 import { plainTextProblem } from '@raftd/client/internal';
 import type { StatusDocument } from '@raftd/monitor';
-import { peerCertificate, readCertificateSafely, type TlsDialer } from '@raftd/transport';
+import { peerCertificate, type TlsDialer } from '@raftd/transport';
 
 import type { Probe, ProbedNode } from './checks.js';
 
@@ -60,10 +60,7 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
     const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
       const url = `${tls ? 'https' : 'http'}://${address}/status${query}`;
       const request = { ...tls, auth: login, signal, agent: false };
-      (tls ? https : http)
-        .get(url, request, resolve)
-        .on('socket', readCertificateSafely)
-        .on('error', reject);
+      (tls ? https : http).get(url, request, resolve).on('error', reject);
     });
     const roundTripMs = Date.now() - sentMs;
     const own = tls && peerCertificate(response.socket as TLSSocket);
