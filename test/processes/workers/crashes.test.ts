@@ -185,7 +185,7 @@ describe('a stop signal that breaks a job', () => {
     import { promisify } from 'node:util';
     const onError = () => console.log('failed');
     const options = { cron: '@every 1s', ttlMs, onError, ${options} };
-    client.schedule(name, options, async () => { ${body} }).catch(Date);`;
+    client.schedule(name, options, async ({ leadership }) => { ${body} }).catch(Date);`;
   const BOTH = "'kill $PPID $$'";
 
   test.for([
@@ -208,6 +208,12 @@ describe('a stop signal that breaks a job', () => {
     [
       'a pool that the program closes',
       `${SIGTERM}; await once(process, 'closed'); throw new Error()`,
+      `process.emit('closed'); ${sleep(500)}; ${SHUT_DOWN}`,
+    ],
+    [
+      'a caught error of a write',
+      `${SIGTERM}; await once(process, 'closed');
+        await leadership.guard.put('key', null).catch(Date)`,
       `process.emit('closed'); ${sleep(500)}; ${SHUT_DOWN}`,
     ],
     [

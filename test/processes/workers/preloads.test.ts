@@ -49,3 +49,14 @@ test.for(
   const options = { cluster, tls, keepAlive: 'worker' };
   expect((await runWorker('await client.close()', options)).code).toBe(0);
 });
+
+test('the keep-alive thread trusts the CAs that only the main thread has', async () => {
+  await using cluster = await startCluster({ nodes: 1, secure: true });
+  const { ca, ...tls } = cluster.certificates.of('n1');
+  const trust = `tls.setDefaultCACertificates([fs.readFileSync(${JSON.stringify(ca)}, 'utf8')])`;
+  const agent = join(cluster.directory, 'trust.cjs');
+  writeFileSync(agent, `const [tls, fs] = ['tls', 'fs'].map(require); ${trust}`);
+  setVariables({ NODE_OPTIONS: `--require "${agent}"` });
+  const options = { cluster, tls, keepAlive: 'worker' };
+  expect((await runWorker('await client.close()', options)).code).toBe(0);
+});

@@ -171,6 +171,7 @@ export function testSqlContract(sql: SqlAdapter) {
     const fence = sql.fence({ idleTimeoutMs: 1_000 }, sql.pool(1));
     const error = await fence.write(A, work).catch((it) => it);
     expect(error.message).toContain("the guard's idleTimeoutMs of 1000");
+    expect(Symbol.for('raftd.was-idle') in error).toBe(true);
     expect(String(error.code)).toMatch(
       /^(25P03|4031|ER_CLIENT_INTERACTION_TIMEOUT|PROTOCOL_CONNECTION_LOST|ECONNRESET|EPIPE)$/,
     );
@@ -179,6 +180,7 @@ export function testSqlContract(sql: SqlAdapter) {
       .write(A, (db) => db.query(sql.killSelf))
       .catch((it) => it);
     expect(killed.message).not.toContain('idleTimeoutMs');
+    expect(Symbol.for('raftd.was-idle') in killed).toBe(false);
   });
 
   test('failed work and a killed connection roll back the write and the token', async () => {

@@ -1,5 +1,6 @@
 // A job that does not await its guarded writes. Vitest fails on an unhandled rejection.
 
+import { currentLeadership } from '@raftd/client';
 import { createFence as files } from '@raftd/fencing/files';
 import { createFence as level } from '@raftd/fencing/level';
 import { createFence as memory } from '@raftd/fencing/memory';
@@ -21,13 +22,13 @@ function firstRunOf(job, options = {}) {
     const data = new Map();
     const sleep = (ms) => cluster.advance(ms);
     const body = (tick) => {
-      const write = (name) =>
-        memory(data).write(tick, async (tx) => {
+      const write = (name, source) =>
+        memory(data).write(source?.token ? source : tick, async (tx) => {
           await sleep(100);
           if (name === 'bob') throw new Error('declined');
           tx.set(name, 1);
         });
-      return job({ tick, write, sleep });
+      return job({ tick, write, sleep, client });
     };
     const quiet = { cron: '@yearly', onError: ignore, onNotice: ignore };
     const running = client.schedule('job', { ...quiet, ...options }, body);
@@ -52,6 +53,14 @@ async function writeQuietly(write, microtasks) {
 test.each([
   ['one write', ({ write }) => void write('bob')],
   ['forEach', ({ write }) => ['ada', 'bob'].forEach(write)],
+  [
+    'a write under a lock',
+    async ({ write, client }) => void write('bob', await client.lock('lock').acquire()),
+  ],
+  [
+    'a write with a copy of the token',
+    ({ write, tick: { token } }) => void write('bob', { lock: 'job', token, holder: 'a' }),
+  ],
   ['a write that fails before the job returns', ({ write, sleep }) => (write('bob'), sleep(500))],
 ])('the tick fails with %s', async (_, job) => {
   const error = expect.stringContaining('declined');
@@ -72,6 +81,12 @@ test("if the job throws too, the write's error is reported", async () => {
 test('the tick succeeds once its writes have', async () => {
   const run = await firstRunOf(({ write }) => ['ada', 'cy'].forEach(write));
   expect(run).toEqual({ result: 'succeeded', error: undefined, written: ['ada', 'cy'] });
+});
+
+test('the tick waits for the writes that follow each other in a callback', async () => {
+  const job = ({ write }) => void write('ada').then(() => write('cy'));
+  expect((await firstRunOf(job, { runTimeoutMs: 150 })).result).toBe('timed-out');
+  expect((await firstRunOf(job, { runTimeoutMs: 250 })).result).toBe('succeeded');
 });
 
 test.each([
@@ -99,7 +114,8 @@ test.each([
 
 test.each([
   ['has forgotten', ({ write }) => void write('ada'), 'timed-out'],
-  ['has given up', ({ write, sleep }) => Promise.race([write('ada'), sleep(10)]), 'succeeded'],
+  ['has given up', ({ write, sleep }) => Promise.race([write('ada'), sleep(10)]), 'timed-out'],
+  ['has left with an error', ({ write }) => (write('ada'), Promise.reject(new Error())), 'failed'],
 ])('a write that the job %s outlasts runTimeoutMs', async (_, job, result) => {
   expect((await firstRunOf(job, { runTimeoutMs: 50 })).result).toBe(result);
 });
@@ -132,3 +148,21 @@ test.each([
   const { message } = await writing.catch((it) => it);
   expect([result, error]).toEqual(['failed', expect.stringContaining(message)]);
 });
+
+test.each([
+  ['its tick', (tick) => tick],
+  ['its leadership', (tick) => tick.leadership],
+  ['currentLeadership()', () => currentLeadership()],
+])('a job that passes %s to a guard, and finishes in a shutdown, has succeeded', (_, sourceOf) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const [client, operator] = [await cluster.connect(), await cluster.connect()];
+    const running = client.schedule('job', { cron: '@yearly', onNotice: ignore }, async (tick) => {
+      void client.shutdown();
+      await memory(new Map()).write(sourceOf(tick), () => cluster.advance(100));
+    });
+    await cluster.advance(500);
+    await operator.job('job').trigger();
+    await running;
+    expect((await operator.job('job').show()).lastResult).toBe('succeeded');
+  }),
+);

@@ -1,7 +1,7 @@
 import { Registry } from '@raftd/queues';
 import { clientClosed } from '../base/errors.js';
 import type { Cancel, Timers } from '../base/ports.js';
-import { noteStopCheck } from '../base/stop-checks.js';
+import { runningAttempt } from '../base/running-attempt.js';
 import { pause } from '../time/waiting.js';
 
 /** The state of `Client.shutdown()`: tells running work to stop, and waits until it has. */
@@ -21,7 +21,7 @@ export class Shutdown {
   /** Aborts with CLIENT_CLOSED when the shutdown starts. */
   get signal(): AbortSignal {
     // The shutdown is stopping or refusing the caller's work, which a job around it may ignore.
-    if (this.#started.signal.aborted) noteStopCheck();
+    if (this.#started.signal.aborted) runningAttempt.getStore()?.noteCheck();
     return this.#started.signal;
   }
 

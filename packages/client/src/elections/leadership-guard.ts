@@ -2,6 +2,7 @@ import { rejectExtra } from '../arguments/count.js';
 import { checkKind, isHandle } from '../arguments/options.js';
 import type { LeaseContext } from '../core/contexts.js';
 import { invalidArgument, RaftdError } from '../base/errors.js';
+import { runningAttempt } from '../base/running-attempt.js';
 import { toGuards } from '../keys/guards.js';
 import type { Bytes, KeyRange } from '../keys/keys.js';
 import {
@@ -16,6 +17,7 @@ import {
 } from '../keys/kv.js';
 import { guardSourcesOf, txn, type Txn, type TxnResult } from '../keys/txn.js';
 import { traceRefusal } from '../telemetry/tracing.js';
+import { isOwn } from '../work/own.js';
 import type { Grant } from './grant.js';
 import type { GrantView } from '../keys/grant-view.js';
 
@@ -36,7 +38,7 @@ export interface LeadershipGuard {
 }
 
 export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): LeadershipGuard {
-  const isOwn = (handle: object): boolean =>
+  const isThisGrant = (handle: object): boolean =>
     'guard' in handle && toGuards({ guard: handle }).some((it) => it.token === grant.facts.token);
   /**
    * Runs a write with this grant's token. `sources` returns the write's other arguments, which may
@@ -50,7 +52,7 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
     checkKind(options);
     const { election, token } = grant.facts;
     // The grant itself adds nothing as options. Any other handle would be dropped.
-    if (isHandle(options) && !isOwn(options))
+    if (isHandle(options) && !isThisGrant(options))
       throw invalidArgument(
         'options',
         'must not be a handle; pass { lease }, { guard } or { signal }',
@@ -79,7 +81,8 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
       throw error;
     }
   }
-  const guarded: typeof run = (...args) => view.onWrite?.(run(...args)) ?? run(...args);
+  const guarded: typeof run = (...args) =>
+    (view.onWrite ? view : runningAttempt.getStore())?.onWrite?.(run(...args)) ?? run(...args);
   return {
     put(key, value, options = {}) {
       return rejectExtra(arguments, 3) ?? guarded(options, (all) => put(core, key, value, all));
@@ -93,7 +96,8 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
     },
     txn(asked, options = {}) {
       const write = (all: PutOptions): Promise<TxnResult> => txn(core, asked, all);
-      return rejectExtra(arguments, 2) ?? guarded(options, write, () => guardSourcesOf(asked));
+      const start = isOwn(asked) ? run : guarded;
+      return rejectExtra(arguments, 2) ?? start(options, write, () => guardSourcesOf(asked));
     },
   };
 }

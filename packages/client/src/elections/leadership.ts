@@ -6,11 +6,10 @@ import { checkChoice, checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
-import { GRANT_VIEW } from '../keys/grant-view.js';
+import { GRANT_VIEW, viewIn } from '../keys/grant-view.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { currentHolder } from '../base/scopes.js';
-import { noteStopCheck } from '../base/stop-checks.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
 import { guardOf, type LeadershipGuard } from './leadership-guard.js';
@@ -212,8 +211,8 @@ export class Leadership {
 
 /** Returns the leadership or lock of the enclosing `run` body, if any. It may have been lost. */
 export function currentLeadership(): Leadership | undefined {
-  noteStopCheck();
-  return currentHolder() as Leadership | undefined;
+  const holder = currentHolder();
+  return (holder && (viewIn(holder)?.forJob ?? holder)) as Leadership | undefined;
 }
 
 /** Returns the fencing token of the enclosing `run` body, if any. */

@@ -1,6 +1,8 @@
 // Lets the SQL guards of this process store a new holder's token before that holder reads anything.
 // The guards do not import the client, so they register under a global symbol.
 
+import { noteFailure } from '../base/running-attempt.js';
+
 /** A guard and a client can be of different releases, so this key must not change. */
 const RAISE_FIRST = Symbol.for('raftd.raise-first');
 
@@ -31,7 +33,7 @@ export async function raised<Holder extends AsyncDisposable>(
     return holder;
   } catch (error) {
     await holder[Symbol.asyncDispose]();
-    throw error;
+    return noteFailure(error);
   } finally {
     signal?.removeEventListener('abort', onAbort);
   }

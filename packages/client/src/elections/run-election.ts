@@ -11,7 +11,7 @@ import { enterLoop } from '../warnings/self-wait.js';
 import { warnOfError } from '../warnings/unhandled-errors.js';
 import { checkKillSwitch } from '../work/kill-switch.js';
 import { runLastingBody, warnOfReturn } from '../work/lasting-body.js';
-import { isOwnBody } from '../work/own-body.js';
+import { isOwn } from '../work/own.js';
 import { stopAtAbort } from '../work/returned-stop.js';
 import { runLoop, type Turn } from '../work/run-loop.js';
 import { runOnce, type WorkOptions } from '../work/run-once.js';
@@ -115,7 +115,7 @@ export async function runElection(
     const end = await runOnce(core, [grant], options, () => lead(core, grant, body), handOver);
     const { next } = handOver;
     reclaims = handOver.isReclaimable ? grant : undefined;
-    if (next === 'resolve' && !isOwnBody(body))
+    if (next === 'resolve' && !isOwn(body))
       warnOfReturn(core, { kind: 'election', name: election });
     if (next === 'run-again' || next === 'warn') {
       shortLived = ports.clock.monotonicMs() - wonAtMs < grant.lease.ttlMs ? shortLived + 1 : 0;
@@ -162,7 +162,7 @@ async function lead(
       runAsHolder(core.origin, grant, [leadership], () => stopAtAbort(signal, body(leadership)));
     const last = (): Promise<void> =>
       runLastingBody(core, { kind: 'election', name }, signal, call);
-    await (isOwnBody(body) ? call() : afterRaise(leadership, last));
+    await (isOwn(body) ? call() : afterRaise(leadership, last));
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
     await viewOf(core, grant)

@@ -8,7 +8,7 @@ import { eitherSignal, pause, whenAborted } from '../time/waiting.js';
 import { warnIfNoSpace } from '../warnings/no-space.js';
 import { reportLateError } from '../warnings/unhandled-errors.js';
 import { runLastingBody, warnOfReturn } from '../work/lasting-body.js';
-import { isOwnBody } from '../work/own-body.js';
+import { isOwn } from '../work/own.js';
 import { runLoop, type Turn } from '../work/run-loop.js';
 import { RunningBody, STUCK_AFTER_MS } from '../work/running-body.js';
 
@@ -41,7 +41,7 @@ export function stayJoined<Member extends { readonly lease: Lease }>(
         await runLastingBody(core, work, signal, () => body(membership, signal));
         endsMembership = !signal.aborted;
       });
-      if (turn.next === 'resolve' && endsMembership && !isOwnBody(body)) warnOfReturn(core, work);
+      if (turn.next === 'resolve' && endsMembership && !isOwn(body)) warnOfReturn(core, work);
       return turn;
     },
   });

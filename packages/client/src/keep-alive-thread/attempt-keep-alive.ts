@@ -121,8 +121,10 @@ export class KeptAttempt {
   /** Keeps a lease until the attempt ends, and at most until the monotonic time `untilMs`. */
   keep(held: HeldLease, untilMs: number = Number.POSITIVE_INFINITY): void {
     const lease = held instanceof LeasePart ? held.whole : held;
-    if (this.#hasEnded || !this.#thread.isRunning || this.#kept.has(lease) || !canKeep(lease))
-      return;
+    const kept = this.#kept.get(lease);
+    if (kept !== undefined && untilMs < kept.untilMs)
+      kept.memory.limit(Math.min((kept.untilMs = untilMs), this.#untilMs));
+    if (kept || this.#hasEnded || !this.#thread.isRunning || !canKeep(lease)) return;
     const { id, ttlMs, acknowledgedAtMs: sentAtMs, memory = new LeaseMemory() } = lease;
     lease.follow(memory);
     memory.noteMainRenewal(sentAtMs);

@@ -22,7 +22,14 @@ export class AttemptThread {
     onDeath: (error: unknown) => void,
   ) {
     const endWait = (): void => this.#waited.abort();
-    const cancel = timeoutOfAnswer(ports, START_WAIT_MS, endWait);
+    const report = (level: 'info' | 'warn', why: string, err?: unknown): void => {
+      const message = `${why}, so a job that blocks for long loses its lease`;
+      ports.log[level]({ event: 'keep_alive_unavailable', err }, message);
+    };
+    const cancel = timeoutOfAnswer(ports, START_WAIT_MS, () => {
+      report('warn', 'the keep-alive thread has not connected yet');
+      endWait();
+    });
     whenAborted(this.#waited.signal, cancel);
     let hasConnected = false;
     const onReport = (): void => {
@@ -32,8 +39,7 @@ export class AttemptThread {
     const onEnd = (err: unknown): void => {
       this.stop();
       if (hasConnected) return onDeath(err);
-      const message = 'no keep-alive thread, so a job that blocks for long loses its lease';
-      ports.log.info({ event: 'keep_alive_unavailable', err }, message);
+      report('info', 'no keep-alive thread', err);
     };
     try {
       const heartbeat = new Heartbeat();

@@ -55,7 +55,10 @@ export type WorkerReport =
 
 /** What the keep-alive thread is to do for one of the clients that it serves. */
 export type ClientOrder =
-  WorkerCommand | { readonly type: 'start'; readonly task: WorkerTask } | { readonly type: 'stop' };
+  | WorkerCommand
+  /** `trusted` has the main thread's default CAs, if the client uses them. */
+  | { readonly type: 'start'; readonly task: WorkerTask; readonly trusted: string[] | undefined }
+  | { readonly type: 'stop' };
 
 /**
  * A message to the keep-alive thread. `nowMs` is the main thread's monotonic clock. A message

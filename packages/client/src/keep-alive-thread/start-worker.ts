@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { getCACertificates } from 'node:tls';
 import { Worker } from 'node:worker_threads';
 import { environmentOfProcess } from '../process/own-process.js';
 import type { KeeperThread, StartKeeper } from '../base/ports.js';
@@ -11,7 +12,7 @@ import type { FromThread, ToThread, WorkerTask } from './messages.js';
  */
 const THREAD_FLAGS = [
   /--(dns.result.order|network.family.\S+timeout|disable.warning)[=\s]+("[^"]*"|[^\s"]+)/g,
-  /--(no.)?(network.family.autoselection|use.system.ca|warnings|deprecation)(?![\w-])/g,
+  /--(no.)?(network.family.autoselection|warnings|deprecation)(?![\w-])/g,
   /--tls.m(in|ax).v1\.\d/g,
 ];
 
@@ -43,7 +44,9 @@ class Thread {
     this.#lastClient += 1;
     const client = this.#lastClient;
     this.#clients.set(client, handlers);
-    this.#post({ client, order: { type: 'start', task } });
+    const { tls } = task.security ?? {};
+    const trusted = tls !== undefined && tls.ca === undefined ? getCACertificates() : undefined;
+    this.#post({ client, order: { type: 'start', task, trusted } });
     return {
       post: (order) => this.#post({ client, order }),
       stop: () => this.#stop(client),
@@ -102,20 +105,13 @@ function createWorker(source: string): Worker {
     throw new Error('the keep-alive thread is not built: run node scripts/setup.mjs');
   const workerData: ToThread = { nowMs: performance.now() };
   const { NODE_OPTIONS = '', ...variables } = environmentOfProcess();
-  const start = (flags: readonly string[]): Worker =>
-    new Worker(source, {
-      eval: true,
-      workerData,
-      // The main program's flags, such as --input-type, do not suit this script.
-      execArgv: [],
-      env: { ...variables, NODE_OPTIONS: flags.join(' ') },
-      name: 'raftd keep-alive',
-    });
   const flags = THREAD_FLAGS.flatMap((flag) => NODE_OPTIONS.match(flag) ?? []);
-  try {
-    return start(flags);
-  } catch {
-    // Node.js refuses this flag for a thread in the versions where it applies to the whole process.
-    return start(flags.filter((flag) => !/use.system.ca/.test(flag)));
-  }
+  return new Worker(source, {
+    eval: true,
+    workerData,
+    // The main program's flags, such as --input-type, do not suit this script.
+    execArgv: [],
+    env: { ...variables, NODE_OPTIONS: flags.join(' ') },
+    name: 'raftd keep-alive',
+  });
 }

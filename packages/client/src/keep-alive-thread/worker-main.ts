@@ -1,4 +1,6 @@
 import { performance } from 'node:perf_hooks';
+import { getCACertificates, setDefaultCACertificates } from 'node:tls';
+import { isDeepStrictEqual } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import { isInitProcess, killProcess } from '../process/own-process.js';
 import { SILENT } from '../base/ports.js';
@@ -18,7 +20,10 @@ const mainClock = new MainClock(() => performance.now(), nowMs);
 const send = (message: FromThread): void => parentPort?.postMessage(message);
 const workers = new Map<number, KeepAliveWorker>();
 
-function start(client: number, task: WorkerTask): void {
+function start(client: number, task: WorkerTask, trusted: string[] | undefined): void {
+  // Each thread has its own default CAs. OpenSSL's store is in no list, and must not be replaced.
+  if (trusted && !isDeepStrictEqual(trusted, getCACertificates()))
+    setDefaultCACertificates(trusted);
   const ports = realPorts(SILENT, task.security);
   // Only `keepAlive: 'worker'` kills, and `prepareAbort` changes the whole process.
   const mayKill = task.options.threadRenews === 'all';
@@ -36,7 +41,7 @@ parentPort?.on('message', ({ nowMs, client = 0, order }: ToThread) => {
   mainClock.onReading(nowMs);
   if (order?.type === 'start') {
     try {
-      return start(client, order.task);
+      return start(client, order.task, order.trusted);
     } catch (startError) {
       // As with a certificate file that is gone. The other clients must keep their thread.
       return send({ client, startError });

@@ -25,8 +25,11 @@ export interface GrantView {
   /** If this lock was acquired together with others, all locks of that set. */
   set?: readonly object[];
   countChange?: CountChange | undefined;
-  /** Set while an attempt of a job runs. Returns the promise that the writer must get. */
+  /** Set for the leadership of a job. Returns the promise that the writer must get. */
   onWrite?: (<T>(writing: Promise<T>) => Promise<T>) | undefined;
+  /** For the leadership of a job, the object that its function gets. */
+  forJob?: object;
+  isHeld(): boolean;
   isLost(): boolean;
   /** Marks the grant as lost, because a guard cannot accept its writes. */
   lose(): void;

@@ -12,6 +12,7 @@ import {
   type LeadershipLostError,
   RaftdError,
 } from '../base/errors.js';
+import { noteFailure } from '../base/running-attempt.js';
 import { runAsHolder } from '../base/scopes.js';
 import {
   campaign,
@@ -75,7 +76,9 @@ export class Lock {
     checkArgumentCount(arguments, 1);
     checkOptions(shapes.ACQUIRE, options);
     const core = this.#core;
-    const grant = await win(core, this.name, toCampaign(core, this.name, options));
+    const grant = await win(core, this.name, toCampaign(core, this.name, options)).catch(
+      noteFailure,
+    );
     return await raised(new HeldLock(core, grant), options.signal);
   }
 

@@ -2,6 +2,7 @@
 
 import { rejectExtra } from '../arguments/count.js';
 import { LeadershipLostError, RaftdError } from '../base/errors.js';
+import { runningAttempt } from '../base/running-attempt.js';
 import { weakly } from '../base/scopes.js';
 import type { LeaseContext } from '../core/contexts.js';
 
@@ -26,6 +27,7 @@ export function startRun<Options extends Signals, Body, T>(
   const onError = (error: unknown): void => {
     // A stop that the program has asked for must not end the process.
     if (isRequestedStop(core, options, error)) promise.catch(() => undefined);
+    runningAttempt.getStore()?.noteFailure(error);
     reject(error);
   };
   weakly(() => core.background(run(options, body).then(resolve, onError)));

@@ -127,6 +127,30 @@ describe('a job that blocks its event loop', () => {
     }));
 });
 
+const wasIdle = () => Object.assign(new Error('idle'), { [Symbol.for('raftd.was-idle')]: true });
+
+test.for([
+  ['is repeated after a block', [3_000], wasIdle, ['interrupted', 'succeeded']],
+  [
+    'fails after three blocks',
+    [3_000, 3_000, 3_000],
+    wasIdle,
+    ['interrupted', 'interrupted', 'failed'],
+  ],
+  ['fails without a block', [0], wasIdle, ['failed']],
+  ['fails after a block with another error', [3_000], () => new Error('declined'), ['failed']],
+])('a tick whose transaction was idle for too long %s', ([, blocks, errorOf, results]) =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const { untilEnded, handle } = await replicas(cluster, 1, async ({ block, attempt }) => {
+      if (attempt > blocks.length) return;
+      await block(blocks[attempt - 1]);
+      throw errorOf();
+    });
+    await untilEnded();
+    expect((await handle.runs()).map(({ result }) => result).toReversed()).toEqual(results);
+  }),
+);
+
 test.for(['killed', 'cut off'])('one freeze, among workers that are %s, delays no tick', (fault) =>
   withTestCluster(ONE_NODE, async (cluster) => {
     const { untilEnded } = await replicas(cluster, 6, async (tick) => {

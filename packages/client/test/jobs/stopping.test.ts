@@ -1,5 +1,6 @@
 // A deployment stops a job that charges ten customers, during the third.
 
+import { inspect } from 'node:util';
 import { currentLeadership, currentToken } from '../../src/index.js';
 import { expect, test } from 'vitest';
 import { withTestCluster } from '@raftd/testing';
@@ -34,6 +35,58 @@ const MAY_END_EARLY = {
     ({ tick: { leadership }, charge }) =>
     (it) =>
       leadership.held && charge(it),
+  ...Object.fromEntries(
+    Object.entries({
+      'leadership.signal': (it) => it.signal.aborted,
+      'leadership.state': (it) => it.state !== 'leading',
+      'leadership.loss': (it) => it.loss,
+      'leadership.remainingMs': (it) => it.remainingMs === 0,
+      'assertHeld()': (it) => Promise.try(() => it.assertHeld()).catch(Boolean),
+      'untilHeld()': (it) => it.untilHeld().catch(Boolean),
+      'resume()': (it) => it.resume().then(ignore, Boolean),
+    }).map(([name, isStopped]) => [
+      `checks ${name}`,
+      ({ tick, charge }) =>
+        async (it) =>
+          (await isStopped(tick.leadership)) || charge(it),
+    ]),
+  ),
+  'listens to its leadership': ({ tick, charge }) => {
+    let isStopped = false;
+    tick.leadership.on('state', () => (isStopped = true));
+    return (it) => isStopped || charge(it);
+  },
+  'catches the errors of its guarded writes':
+    ({ tick, charge, isStopped }) =>
+    (it) =>
+      tick.leadership.guard.put(it, isStopped() ? null : '').then(() => charge(it), ignore),
+  'catches the errors of the bodies of its locks':
+    ({ client, charge, isStopped }) =>
+    (it) =>
+      client
+        .lock(it)
+        .run(() => isStopped() && Promise.reject(new Error('the pool is closed')))
+        .then(() => charge(it), ignore),
+  ...Object.fromEntries(
+    Object.entries({
+      lock: (client, name) => client.lock(name),
+      locks: (client, name) => client.locks([name, `${name}2`]),
+      semaphore: (client, name) => client.semaphore(name, { permits: 2 }),
+    }).map(([kind, handleOf]) => [
+      `catches the errors of acquire() of a ${kind}`,
+      ({ client, charge, isStopped }) =>
+        (it) =>
+          handleOf(client, it)
+            .acquire({ signal: isStopped() ? AbortSignal.abort() : undefined })
+            .then((held) => held.release().then(() => charge(it)), ignore),
+    ]),
+  ),
+  'catches the errors of writes under its locks':
+    ({ client, charge, isStopped }) =>
+    async (it) => {
+      await using lock = await client.lock(it).acquire();
+      await lock.guard.put(it, isStopped() ? null : '').then(() => charge(it), ignore);
+    },
   'asks for currentLeadership()':
     ({ charge }) =>
     (it) =>
@@ -48,6 +101,13 @@ const ONLY_WITH = {
           .lock(it)
           .run(() => charge(it))
           .catch(ignore),
+    'is between two locks, and catches their errors':
+      ({ client, charge }) =>
+      (it) =>
+        client
+          .lock(it)
+          .run(ignore)
+          .then(() => charge(it), ignore),
   },
   signal: {
     'reads the signal that schedule() got':
@@ -67,6 +127,22 @@ const FINISHES = {
     ({ tick, charge }) =>
     (it) =>
       charge(it, tick.date, tick.token, currentToken()),
+  'writes through its guard':
+    ({ tick, charge }) =>
+    (it) =>
+      tick.leadership.guard.put(it, '').then(() => charge(it)),
+  'passes currentLeadership() as a guard':
+    ({ client, charge }) =>
+    (it) =>
+      client.put(it, '', { guard: currentLeadership() }).then(() => charge(it)),
+  'logs its tick':
+    ({ tick, charge }) =>
+    (it) =>
+      charge(it, JSON.stringify({ tick }), inspect(tick)),
+  'has caught the error of a write before the stop':
+    ({ tick, charge }) =>
+    (it) =>
+      Promise.allSettled([tick.leadership.guard.put(it, it === 'a' ? null : ''), charge(it)]),
   'writes keys':
     ({ client, charge }) =>
     (it) =>
@@ -96,12 +172,16 @@ function deploy(how, makeStep, { stopAt = 'c', earlier = ignore } = {}) {
       const client = await cluster.connect();
       const controller = new AbortController();
       const { signal } = controller;
+      let isStopped = false;
       const done = client.schedule('job', { ...QUIET, signal }, async (tick) => {
         if (tick.cause === 'trigger') return earlier(tick);
-        const step = makeStep({ tick, client, signal, charge });
+        const step = makeStep({ tick, client, signal, charge, isStopped: () => isStopped });
         for (const customer of CUSTOMERS) await step(customer);
       });
-      return () => Promise.all([how === 'signal' ? controller.abort() : client.shutdown(), done]);
+      return () => {
+        isStopped = true;
+        return Promise.all([how === 'signal' ? controller.abort() : client.shutdown(), done]);
+      };
     };
     const stop = await start();
     const operator = await cluster.connect();
@@ -129,7 +209,7 @@ for (const how of ['shutdown', 'signal']) {
   test.for(Object.entries(FINISHES))(
     `after a stop by ${how}, a job that %s has succeeded`,
     async ([, step]) => {
-      const earlier = (tick) => tick.signal.throwIfAborted();
+      const earlier = (tick) => tick.signal.throwIfAborted() ?? tick.leadership.held;
       expect(await deploy(how, step, { earlier })).toEqual([CUSTOMERS, ['succeeded']]);
     },
   );
@@ -139,3 +219,19 @@ test('a job that uses its signal has succeeded if the stop comes after its end',
   const result = await deploy('shutdown', MAY_END_EARLY['reads signal.aborted'], { stopAt: 'j' });
   expect(result).toEqual([CUSTOMERS, ['succeeded']]);
 });
+
+test('a tick has the leadership of its context, and its JSON has its facts', () =>
+  deploy('shutdown', ({ tick, charge }) => {
+    expect(tick.leadership).toBe(currentLeadership());
+    expect(tick.leadership).toBeInstanceOf(tick.leadership.constructor);
+    expect({ ...tick }.signal).toBe(tick.signal);
+    expect(JSON.parse(JSON.stringify(tick))).toEqual({
+      scheduledAt: '2025-12-31T03:00:00.000Z',
+      date: '2025-12-31',
+      cause: 'backfill',
+      idempotencyKey: 'job@2025-12-31T03:00:00.000Z',
+      attempt: tick.attempt,
+      token: String(tick.token),
+    });
+    return charge;
+  }).then(([charged]) => expect(charged).toEqual(CUSTOMERS)));

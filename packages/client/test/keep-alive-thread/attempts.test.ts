@@ -134,6 +134,21 @@ it('the locks of one call are kept, until one of them is evicted', async () => {
   expect(locks.get('b').held).toBe(false);
 });
 
+it.each([
+  [5 * TTL, true],
+  [TTL, false],
+])('the locks of one call are kept up to their maxHoldMs of %i', async (maxHoldMs, isKept) => {
+  const client = await connect();
+  let locks;
+  const take = async () => (locks = await client.locks([...'abc']).acquire({ maxHoldMs }));
+  await startJob(client, {}, 'job', take);
+  await block(3 * TTL);
+  const { renewals } = cluster.received.at(-1).request.logged.command;
+  expect([...locks].map((lock) => renewals.some(({ lease }) => lease === lock.lease))).toEqual(
+    Array(3).fill(isKept),
+  );
+});
+
 it('an attempt that is evicted during a block is not kept', async () => {
   const { ticks } = await startJob(await connect());
   await block(TTL);
@@ -181,8 +196,10 @@ it('the first attempt waits for the thread, but not for ever', async () => {
   main.threadStart = 'hangs';
   const { ticks } = await startJob(await connect());
   expect(ticks).toHaveLength(0);
+  expect(events()).not.toContain('keep_alive_unavailable');
   await world.advance(5_000);
   expect(ticks).toHaveLength(1);
+  expect(events()).toContain('keep_alive_unavailable');
 });
 
 it('the next attempt replaces a thread that has died', async () => {

@@ -104,6 +104,8 @@ export function withIdleLimit(error: unknown, idleTimeoutMs: number, lastedMs: n
   const isCertain = hasCode(error, ...IDLE_TOO_LONG);
   const isClosed = hasCode(error, ...CLOSED) || unwrap(error).some((it) => it['fatal'] === true);
   if (!isCertain && !isClosed) return error;
+  // The client repeats a job that has failed in this way after a block of the event loop.
+  Reflect.defineProperty(error as Error, Symbol.for('raftd.was-idle'), { value: true });
   return withAdvice(
     error,
     `The transaction ${isCertain ? 'was' : 'may have been'} idle for the guard's idleTimeoutMs ` +

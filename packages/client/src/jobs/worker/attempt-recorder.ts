@@ -116,7 +116,8 @@ export class AttemptRecorder {
     using outage = started.outage;
     using kept = started.kept;
     kept?.limit(host.ports.clock.monotonicMs() + (plan.runTimeoutMs ?? Number.POSITIVE_INFINITY));
-    const end = await this.#callJob(tick, running);
+    const called = await this.#callJob(tick, running);
+    const end = outage.hasJustStalled() ? blocking.afterBlock(called, tick) : called;
     kept?.limit(Number.POSITIVE_INFINITY);
     if (isInvoluntary(leadership.loss?.reason) && (mayBlock || outage.wasBlocked))
       void blocking.noteLateEnd(this.#context, running, end, outage.wasBlocked);

@@ -16,6 +16,7 @@ import {
   type Unfinished,
 } from '@raftd/jobs';
 import type { LeaseId } from '@raftd/protocol';
+import { someCause } from '../../base/errors.js';
 import { dataCommand } from '../../calls/typed-calls.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
 import type { AttemptEnd } from './run-attempt.js';
@@ -45,6 +46,18 @@ interface Leader {
 
 const keyOf = ({ name }: Plan, tickMs: number, suffix: string): string =>
   `${requestPrefix(name)}attempt-${tickMs}-${suffix}`;
+
+/** An SQL guard puts this on the error of a write whose transaction was idle for too long. */
+const WAS_IDLE = Symbol.for('raftd.was-idle');
+
+/**
+ * A block can cost a job its transaction, although the lease is kept. Other code may have blocked,
+ * so such an attempt counts as interrupted, as often as one that loses its lease.
+ */
+export function afterBlock(end: AttemptEnd, { crashes }: Unfinished): AttemptEnd {
+  const wasIdle = end.type === 'failed' && someCause(end.error, (it) => WAS_IDLE in it);
+  return wasIdle && crashes + 1 < BLOCKED_ATTEMPTS_MAX ? { ...end, type: 'busy' } : end;
+}
 
 /** Holds a key until the result is disposed or the connection closes. Failures are ignored. */
 export async function showConnection({ host, plan }: Leader, run: RunStart): Promise<Disposable> {

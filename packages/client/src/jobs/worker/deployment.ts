@@ -30,6 +30,10 @@ export class DeploymentWatch {
     this.beginAttempt();
   }
 
+  get isSignalled(): boolean {
+    return this.#signalledAtMs !== undefined;
+  }
+
   beginAttempt(): void {
     this.interruption = undefined;
     const sinceMs = this.#ports.clock.monotonicMs() - (this.#signalledAtMs ?? -Infinity);
@@ -39,17 +43,17 @@ export class DeploymentWatch {
     this.#unlisten = onStopSignal(this.#noteSignal);
   }
 
-  /** Waits to see whether a signal stops the job that has thrown. `stop` is its leadership's. */
-  async explains(name: string, error: unknown, stop: AbortSignal): Promise<boolean> {
+  /** Waits to see whether a signal stops the job after its error. `stop` is its leadership's. */
+  async explains(name: string, did: string, error: unknown, stop: AbortSignal): Promise<boolean> {
     const { timers } = this.#ports;
     const interrupt = (): void => {
       this.#onSignal = undefined;
-      const what = 'threw while a signal was stopping the worker';
+      const what = `${did} while a signal was stopping the worker`;
       const text = withoutSecrets(errorFields(error).error).slice(0, ERROR_CHARS_MAX).trim();
       this.interruption = `the job ${what} (${text})`;
       reportErrorNow(this.#ports, `job '${name}' ${what}`, error);
     };
-    if (this.#signalledAtMs !== undefined) interrupt();
+    if (this.isSignalled) interrupt();
     else if (this.#unlisten !== undefined && handlesStopSignal()) {
       this.#onSignal = interrupt;
       await pause(timers, SIGNAL_WAIT_MS, [stop]);

@@ -9,7 +9,7 @@ import {
 } from '@raftd/jobs';
 import { retryDelayMs } from '../../calls/back-off.js';
 import type { Leadership } from '../../elections/leadership.js';
-import { asOwnBody } from '../../work/own-body.js';
+import { asOwn } from '../../work/own.js';
 import { pause, withEitherSignal } from '../../time/waiting.js';
 import { ClusterClock } from '../timing/cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
@@ -289,5 +289,5 @@ export async function schedule(
     leadership.on('lost', (loss) => reporter.onLost(loss));
     return new JobLeader({ host, plan, deployment, leadership }).lead();
   };
-  await host.client.election(name).run(plan.run, asOwnBody(lead));
+  await host.client.election(name).run(plan.run, asOwn(lead));
 }

@@ -101,9 +101,8 @@ export interface Tick {
 }
 
 /**
- * The scheduled function. The attempt has succeeded when it returns, unless it has used its signal
- * or leadership and was told to stop. It may then have ended early, so the tick is repeated.
- * If the function has forgotten to await a guarded write, the attempt awaits that write.
+ * The scheduled function. The attempt has succeeded when it has returned and its guarded writes
+ * have ended. If it was told to stop and may have ended early, the tick is repeated instead.
  */
 export type Job = (tick: Tick) => unknown;
 

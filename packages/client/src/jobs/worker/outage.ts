@@ -74,10 +74,10 @@ export class OutageWatch {
     if (!this.#host.hasLeader()) return true;
     const { state, loss } = this.#leadership;
     const isLost = loss?.reason === 'expired' || loss?.reason === 'suspect';
-    return (isLost || this.#isSuspect || state === 'suspect') && !this.#hasJustStalled();
+    return (isLost || this.#isSuspect || state === 'suspect') && !this.hasJustStalled();
   }
 
-  #hasJustStalled(): boolean {
+  hasJustStalled(): boolean {
     this.#checkForStall();
     const ranMs = this.#host.ports.clock.monotonicMs() - this.#stalledAtMs;
     return ranMs <= PERIODS_PER_LEASE * this.#periodMs;
@@ -102,7 +102,7 @@ export class OutageWatch {
   }
 
   #onEnd(): void {
-    this.wasBlocked = this.#hasJustStalled();
+    this.wasBlocked = this.hasJustStalled();
     if (isRequested(this.#leadership.loss?.reason) || !this.#isCutOff()) return;
     const { election, token } = this.#leadership;
     const put = { type: 'put', key: outageKey(election), value: String(token) } as const;

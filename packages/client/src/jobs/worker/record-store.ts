@@ -39,6 +39,7 @@ import type { KeyValue } from '../../keys/key-value.js';
 import type { TxnCompare, TxnOperation } from '../../keys/txn.js';
 import { pause } from '../../time/waiting.js';
 import { type RecipeHost, retryTransient } from '../../calls/recipe-host.js';
+import { asOwn } from '../../work/own.js';
 import type { Plan } from './options.js';
 import { readHistory, recordOf } from '../operators/read.js';
 
@@ -290,7 +291,7 @@ export class JobStore {
     }
     const reply = await retryTransient(this.#host, () =>
       this.#leadership.guard
-        .txn({ compare, then, else: [{ type: 'get', key }] })
+        .txn(asOwn({ compare, then, else: [{ type: 'get', key }] }))
         .catch((error: unknown) => this.#onRefusal(error)),
     );
     if (reply === undefined) return false;

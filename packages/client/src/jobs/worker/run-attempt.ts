@@ -2,13 +2,15 @@ import { iso, type RunStart } from '@raftd/jobs';
 import { isUnanswered } from '../../base/error-classes.js';
 import { howWorkEnds, isRequested, thrown } from '../../base/endings.js';
 import { RaftdError } from '../../base/errors.js';
-import { noteChecksOf, stopChecksOf } from '../../base/stop-checks.js';
+import { noteChecksOf, runningAttempt } from '../../base/running-attempt.js';
+import type { Leadership } from '../../elections/leadership.js';
+import { viewIn } from '../../keys/grant-view.js';
 import { raiseFirst } from '../../elections/raise-first.js';
 import { type TracedOperation, tracedOutcome } from '../../telemetry/tracing.js';
 import { whenAborted } from '../../time/waiting.js';
 import { reportError } from '../../warnings/unhandled-errors.js';
 import { RunningBody, STUCK_AFTER_MS } from '../../work/running-body.js';
-import { JobWrites } from './job-writes.js';
+import { AttemptWatch } from './attempt-watch.js';
 import type { LeaderContext } from './leader-context.js';
 import type { Tick } from './options.js';
 
@@ -17,6 +19,12 @@ import type { Tick } from './options.js';
  * `stuckAfterMs` has passed. After `stuckAfterMs`, `election.run()` would fail and end the worker.
  */
 const ABANDON_EARLIER_MS = 50;
+
+/** The members of a leadership from which a job can learn that it must stop. */
+const CHECKS: readonly PropertyKey[] = [
+  ...(['signal', 'held', 'state', 'loss', 'remainingMs'] as const),
+  ...(['assertHeld', 'untilHeld', 'resume', 'on', 'onChange'] as const),
+] satisfies (keyof Leadership)[];
 
 export interface AttemptEnd {
   /**
@@ -37,6 +45,9 @@ export class Attempts {
   readonly #context: LeaderContext;
   /** The latest attempt's controller. It aborts with the leadership, even after the job returns. */
   #controller: AbortController | undefined;
+  #watch: AttemptWatch | undefined;
+  /** The leadership as the job sees it. The worker's own checks must not count as the job's. */
+  readonly #forJob: Leadership;
   /** Ends the running attempt early, as timed out or skipped. */
   #cutShort: ((type: 'timed-out' | 'skipped', error: Error) => void) | undefined;
 
@@ -45,6 +56,16 @@ export class Attempts {
     const { signal } = context.leadership;
     whenAborted(signal, () => this.#controller?.abort(signal.reason));
     if (context.plan.run.signal !== undefined) noteChecksOf(context.plan.run.signal);
+    this.#forJob = new Proxy(context.leadership, {
+      get: (leadership, member) => {
+        if (CHECKS.includes(member)) this.#watch?.noteCheck();
+        const value: unknown = Reflect.get(leadership, member);
+        const isMethod = typeof value === 'function' && member !== 'constructor';
+        return isMethod ? (value.bind(leadership) as unknown) : value;
+      },
+    });
+    viewIn(context.leadership).forJob = this.#forJob;
+    viewIn(context.leadership).onWrite = (writing) => this.#watch?.onWrite(writing) ?? writing;
   }
 
   /** Tells the running job, if there is one, to stop because an operator skipped its tick. */
@@ -79,22 +100,22 @@ export class Attempts {
     const controller = new AbortController();
     this.#controller = controller;
     if (leadership.signal.aborted) controller.abort(leadership.signal.reason);
+    const { signal } = controller;
+    const watch = new AttemptWatch(() => signal.reason !== undefined || deployment.isSignalled);
+    this.#watch = watch;
+    const facts = { scheduledAt: new Date(scheduledAtMs), date, cause, idempotencyKey, attempt };
     const tick: Tick = {
-      scheduledAt: new Date(scheduledAtMs),
-      date,
-      cause,
-      idempotencyKey,
-      attempt,
+      ...facts,
       token: leadership.token,
-      get leadership() {
-        stopChecksOf(leadership).count += 1;
-        return leadership;
-      },
+      leadership: this.#forJob,
+      // Nothing shows who has used a signal, so any job that has taken it may end early.
       get signal() {
-        stopChecksOf(leadership).count += 1;
-        return controller.signal;
+        watch.noteCheck();
+        return signal;
       },
     };
+    const toJSON = (): object => ({ ...facts, token: String(leadership.token) });
+    Object.defineProperty(tick, 'toJSON', { value: toJSON });
     deployment.beginAttempt();
     const running = new RunningBody<AttemptEnd>(timers);
     let cut: AttemptEnd | undefined;
@@ -111,7 +132,7 @@ export class Attempts {
       const timeOut = (): void => this.#cutShort?.('timed-out', new RaftdError('TIMEOUT', message));
       running.defer(timers.after(runTimeoutMs, timeOut, { ref: false }));
     };
-    const working = this.#call(tick, limit);
+    const working = this.#call(tick, watch, limit);
     // Abandon a stuck job before `election.run()` fails as stuck, which would end the worker.
     const onLost = (): void => {
       if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;
@@ -121,16 +142,21 @@ export class Attempts {
     if ((await running.follow(working)) === 'stuck')
       return { ...(cut ?? { type: 'stopped', error: leadership.loss, tick }), abandoned: working };
     const end = cut ?? (await working);
-    if (end.type !== 'failed') return end;
-    const isDeployed = await deployment.explains(plan.name, end.error, leadership.signal);
+    const failure = end.type === 'failed' ? end : end.type === 'succeeded' && watch.failure;
+    if (!failure) return end;
+    const what = failure === end ? 'threw' : 'caught an error';
+    const isDeployed = await deployment.explains(plan.name, what, failure.error, leadership.signal);
     return isDeployed ? { type: 'stopped', error: leadership.loss, tick } : end;
   }
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
-  async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
+  async #call(tick: Tick, watch: AttemptWatch, onStart: () => void): Promise<AttemptEnd> {
     const { host, plan, leadership } = this.#context;
     const { signal } = tick;
-    const checks = stopChecksOf(leadership);
+    const reportAll = (errors: unknown[]): void => {
+      const what = `a write that job '${plan.name}' did not await failed`;
+      for (const error of errors) reportError(host.ports, what, error);
+    };
     let sawAbort = false;
     const get = (): boolean => (sawAbort = true);
     whenAborted(signal, () => Object.defineProperty(signal, 'aborted', { get }));
@@ -143,17 +169,18 @@ export class Attempts {
         await raising.then(() => leadership.untilHeld());
         signal.throwIfAborted();
       }
-      checks.count = 0;
-      using writes = new JobWrites(leadership, (error) =>
-        reportError(host.ports, `a write that job '${plan.name}' did not await failed`, error),
-      );
-      await plan.job(tick);
-      await writes.awaitForgotten();
+      watch.wasChecked = false;
+      await runningAttempt.run(watch, () => plan.job(tick));
+      const unhandled = await watch.end(host.ports.timers);
+      reportAll(unhandled.slice(1));
+      if (unhandled.length > 0) throw unhandled[0];
       const hasReturned = !sawAbort;
-      // Nothing shows who has used a signal, so any job that has taken it may have ended early.
-      if (checks.count === 0 || !signal.aborted) return { type: 'succeeded', tick, hasReturned };
+      const mayBeUnfinished = watch.wasChecked || watch.failure !== undefined;
+      if (!mayBeUnfinished || !signal.aborted) return { type: 'succeeded', tick, hasReturned };
       return { ...this.#endAfter(signal.reason, tick), hasReturned };
     } catch (error) {
+      // The attempt has failed, so a write that hangs must not delay it.
+      void watch.end(host.ports.timers).then(reportAll);
       return this.#endAfter(error, tick);
     }
   }
