@@ -4,7 +4,6 @@ export {
   describeSchedule,
   fieldsOf,
   intervalOf,
-  refuseUnclear,
   ZONE_PREFIX,
 } from './timing/cron-expression.js';
 export {
@@ -21,7 +20,6 @@ export {
   isMissingTick,
   missingAfterChange,
   missingAround,
-  missingBetween,
 } from './timing/missing-dates.js';
 export { type TimeInput, toSpan, toTimeMs, toWhen, type When } from './timing/time-input.js';
 export { readableTimeline, Timeline } from './timing/timeline.js';
@@ -90,6 +88,7 @@ export {
   withSchedule,
 } from './stored/schedule-list.js';
 export { type AdvancePlan, Advances } from './operators/advance.js';
+export { lostDates } from './operators/lost-dates.js';
 export { commandLine, jobCommand } from './operators/command-line.js';
 export { missingText, openTicks, repairCommands, repairText } from './operators/open-ticks.js';
 export {

@@ -1,5 +1,14 @@
-import { expect, test } from 'vitest';
-import { Advances, JobView, NO_COUNTS, parseOutcomes, parseRecord } from '../src/index.js';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import {
+  Advances,
+  JobView,
+  NO_COUNTS,
+  parseOutcomes,
+  parseRecord,
+  retryTick,
+  skipTick,
+  toWhen,
+} from '../src/index.js';
 import { Calendar } from '../src/timing/calendar.js';
 
 const START = Date.parse('2026-01-01T12:00:00Z');
@@ -31,13 +40,33 @@ test.each([
   ['0 3 * * *', 'skip', 'unk unk unk'],
   ['0 3,4 * * *', 'all', 'unc unc unc unc unc unc'],
   ['0 3,4 * * *', undefined, 'unc unc unc unc unc unc'],
-  ['0 3,4 * * *', 'unset', 'unk unk unk unk unk unc'],
+  ['0 3,4 * * *', 'unset', 'unk unc unk unc unk unc'],
 ])('the gap of %s with missed %s is %s', (cron, missed, expected) => {
   const { plan, status, ticks } = advance(keysOf(cron, missed), START + 3 * DAY);
   const open = expected.split('unc').length - 1;
   expect([ticks, plan.opened, status.unrepaired]).toEqual([expected, open, open]);
   expect(status.nextRunAtMs).toBe(Date.parse('2026-01-05T03:00:00Z'));
   expect(/nothing shows whether.*job retry job/.test(status.problem)).toBe(open > 0);
+});
+
+test('a date on which a tick has run is not open', () => {
+  const scheduled = [{ fromMs: START, toMs: START, ending: 'succeeded', open: 0 }];
+  const outcomes = { sinceMs: START - 1, scheduled, triggered: [], seen: undefined };
+  const { ticks } = advance({ ...keysOf('0 12,18 * * *', 'unset'), outcomes }, START + 2 * DAY);
+  expect(ticks).toBe('suc unk unk unc unc');
+});
+
+test('a request does not search all of many open ticks', () => {
+  const toMs = START + DAY / 2 - 1_000;
+  const { after } = advance(keysOf('* * * * * *', 'all'), toMs);
+  const skip = { id: 1, key: '1', action: 'skip', ticksMs: [toMs], needsOutcomes: true };
+  const view = new JobView('job', { ...after, requests: [skip] }, undefined, toMs);
+  const searches = vi.spyOn(Calendar.prototype, 'after');
+  onTestFinished(() => searches.mockRestore());
+  expect(() => skipTick(view, toWhen('tick', '2026-01-01'))).toThrow('has several ticks');
+  expect(searches.mock.calls.length).toBeLessThan(2_000);
+  expect(retryTick(view, undefined, false).ticksMs).toEqual([toMs - 1_000]);
+  expect(searches.mock.calls.length).toBeLessThan(4_000);
 });
 
 test('a started tick and those of a request are open, whatever the option is', () => {

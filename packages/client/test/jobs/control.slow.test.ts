@@ -127,7 +127,8 @@ test('skip ends a running tick and one that is being retried, and drops a future
       '01-04T02:00 1 succeeded',
     ]);
     expect((await job.runs()).at(-1).reason).toBe('hangs');
-    expect((await client.rangeAll({ prefix: 'schedule/job#request/' })).records).toEqual([]);
+    const { records } = await client.rangeAll({ prefix: 'schedule/job#request/' });
+    expect(records.map((it) => it.keyText)).toEqual(['schedule/job#request/triggers']);
   }));
 
 test('a backfill follows the schedule of each day, and leaves out ticks that succeeded', () =>

@@ -80,6 +80,38 @@ test('the history shows the tick that was left out, which runs only with force',
     await expect(job.retry({ tick })).rejects.toThrow('has succeeded');
   }));
 
+test.each([
+  ['0 9 5 3 *', '0 9 20 9 *', '2026-09-20T09', '2027-09-20T09'],
+  ['0 2 1 * *', '0 2 15 * *', '2026-03-15T02', '2026-04-15T02'],
+  ['0 2 * * *', '0 23 * * *', '2026-03-10T23', '2026-03-11T23'],
+])('after a move from %s to %s, the status says that %s is left out', (from, to, second, next) =>
+  withTestCluster(OPTIONS, async (cluster) => {
+    const billing = service(cluster);
+    await billing.deploy(from, MOVED_AT);
+    await billing.deploy(to);
+    const nextRunAtMs = Date.parse(`${next}:00:00Z`);
+    const status = { nextRunAtMs, warning: expect.stringContaining(`${second}:00:00Z will be`) };
+    expect(await billing.job.show()).toMatchObject(status);
+    expect((await billing.worker.client.listJobs()).jobs).toMatchObject([status]);
+    expect((await billing.job.skip({ dryRun: true })).ticksMs).toEqual([nextRunAtMs]);
+    await cluster.jumpTo(`${second}:30:00Z`);
+    await cluster.advance(1_000);
+    expect(await billing.job.show()).toMatchObject({ nextRunAtMs, warning: undefined });
+  }),
+);
+
+test('the status announces a second tick once the first is given up', () =>
+  withTestCluster(OPTIONS, async (cluster) => {
+    const billing = service(cluster);
+    billing.isBroken = true;
+    await billing.deploy('0 2 1 * *', MOVED_AT);
+    await billing.deploy('0 2 15 * *');
+    expect((await billing.job.show()).nextRunAtMs).toBe(Date.UTC(2026, 3, 15, 2));
+    await billing.job.skip({ allFailed: true });
+    await cluster.advance(1_000);
+    expect((await billing.job.show()).nextRunAtMs).toBe(Date.UTC(2026, 2, 15, 2));
+  }));
+
 test('a month runs once however often its day moves', () =>
   withTestCluster(OPTIONS, async (cluster) => {
     const billing = service(cluster);

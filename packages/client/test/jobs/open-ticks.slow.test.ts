@@ -63,10 +63,10 @@ test.each([
   [{ cron: '@every 24h' }, 3, 2],
   [{ cron: '0 0 * * *' }, 3, 2],
   [NIGHTLY, 1, 0],
-  [{ cron: '0 0,12 * * *' }, 3, 0],
-  [{ cron: '0 3,4 * * MON' }, 21, 0],
-  [{ cron: '@every 12h' }, 3, 0],
-  [{ cron: '* * * * *' }, 400, 0],
+  [{ cron: '0 0,12 * * *' }, 3, 2],
+  [{ cron: '0 3,4 * * MON' }, 21, 2],
+  [{ cron: '@every 12h' }, 3, 2],
+  [{ cron: '* * * * *' }, 400, 400],
   [{ ...NIGHTLY, missed: 'latest' }, 3, 0],
   [{ ...NIGHTLY, missed: 'skip', lateMs: DAY }, 3, 0],
   [{ ...NIGHTLY, clearOnSuccess: true }, 3, 0],
@@ -102,7 +102,7 @@ test.each([
   }),
 );
 
-test('an outage drops the ticks of each schedule by its own rule', () =>
+test('an outage drops one tick of each date, whatever its schedule is', () =>
   withTestCluster(ONE_NODE, async (cluster) => {
     const { job, client, stop } = await afterOutage(cluster, NIGHTLY, 1_000);
     await stop();
@@ -120,7 +120,7 @@ test('an outage drops the ticks of each schedule by its own rule', () =>
     expect(await outcomesOf(job)).toEqual([
       'dropped',
       'skipped',
-      'skipped',
+      'dropped',
       'dropped',
       'succeeded',
     ]);

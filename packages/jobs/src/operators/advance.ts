@@ -23,6 +23,7 @@ import { iso } from '../timing/local-time.js';
 import { missingBetween } from '../timing/missing-dates.js';
 import { type Period, readableTimeline, type Timeline } from '../timing/timeline.js';
 import { type StoredKeys, withSummary } from './job-view.js';
+import { lastTicksOfLostDates } from './lost-dates.js';
 
 /** What an advance changes. */
 export interface AdvancePlan {
@@ -96,8 +97,11 @@ export class Advances {
     const { missed = 'all' } = record.written ?? {};
     let outcomes = before;
     const [openedMs, missingMs]: [number[][], number[]] = [[], []];
+    const datesMs: number[] = [];
     for (const period of timeline.periods) {
       const { isOncePerDate } = period.calendar;
+      if (missed === 'unset' && !isOncePerDate)
+        datesMs.push(...lastTicksOfLostDates({ outcomes, timeline }, period, startedMs, toMs));
       if (missed !== 'all' && !(missed === 'unset' && isOncePerDate)) continue;
       const ticksMs = this.#ticksOf(period, startedMs, toMs);
       if (ticksMs.length === 0) continue;
@@ -111,6 +115,7 @@ export class Advances {
     const latestMs = missed === 'skip' ? undefined : timeline.latest(toMs);
     const isDue = latestMs !== undefined && latestMs > startedMs && !endingOf(before, latestMs);
     const singlesMs = [
+      ...datesMs,
       ...(isDue ? [latestMs] : []),
       ...(record.attempt > 0 ? [startedMs] : []),
       ...canceled.flatMap((it) => ticksLeft(record, it).filter((ms) => ms <= toMs)),

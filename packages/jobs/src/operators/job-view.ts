@@ -14,15 +14,15 @@ import {
   ticksLeft,
 } from '../stored/records.js';
 import { withAllSchedules } from '../stored/schedule-list.js';
-import { targetsOf } from './skips.js';
+import { nextLeftOut, targetsOf } from './skips.js';
 import { type JobElection, type JobStatus, jobStatus } from './status.js';
 import { mayBeSameTick, readableTimeline, type Timeline } from '../timing/timeline.js';
 
 /**
  * `owed`: the tick is due or requested, or waits for its next attempt. `unknown`: it is older than
  * the stored outcomes, or its worker did not record how it ended. `missing`: a
- * change of the schedule or the clocks left this date without a tick. `dropped`: it was the only
- * tick of its date, and had not started when a later one was due. `unconfirmed`: it was due
+ * change of the schedule or the clocks left this date without a tick. `dropped`: no tick of
+ * its date had started when a later one was due. `unconfirmed`: it was due
  * before a recovery, and may or may not have run.
  */
 export type TickOutcome =
@@ -69,11 +69,17 @@ export interface StoredKeys {
 function currentOutcomes(keys: Omit<StoredKeys, 'requests'>, timeline: Timeline): Outcomes {
   let left = keys.searchesMax ?? Number.POSITIVE_INFINITY;
   const after = (ms: number): number | undefined => (left-- > 0 ? timeline.after(ms) : undefined);
-  return upToDate(keys.outcomes, keys.record, keys.history, { after });
+  const lastOfDate = (ms: number): number => timeline.lastOfDate(ms);
+  return upToDate(keys.outcomes, keys.record, keys.history, { after, lastOfDate });
 }
 
-/** The record, with the open ticks that follow from these outcomes. */
+/** The record, with what lists and metrics need to know of these outcomes. */
 export function withSummary(record: JobRecord, outcomes: Outcomes): JobRecord {
+  return { ...withOpenTicks(record, outcomes), leftOutMs: nextLeftOut(record, outcomes) };
+}
+
+/** The part of `withSummary` that needs no search of the cron expression. */
+function withOpenTicks(record: JobRecord, outcomes: Outcomes): JobRecord {
   const { clearedMs = -1, gap } = record;
   const open = record.missingMs?.filter((ms) => ms > clearedMs && !endingOf(outcomes, ms));
   const missingMs = open?.length ? open : undefined;
@@ -87,7 +93,7 @@ export function withSummary(record: JobRecord, outcomes: Outcomes): JobRecord {
 /** The record, with a summary that includes the outcomes that are not stored. */
 export function withCurrentSummary(keys: Omit<StoredKeys, 'requests'>): JobRecord {
   const timeline = readableTimeline(withAllSchedules(keys.record, keys.schedules));
-  return withSummary(keys.record, currentOutcomes(keys, timeline));
+  return withOpenTicks(keys.record, currentOutcomes(keys, timeline));
 }
 
 /** A job at one moment. */
@@ -114,7 +120,7 @@ export class JobView {
     this.timeline = readableTimeline(record);
     this.outcomes = currentOutcomes(keys, this.timeline);
     // A job that has never had a summary stays as healthy as its lists show it.
-    this.record = record.unrepaired ? withSummary(record, this.outcomes) : record;
+    this.record = record.unrepaired ? withOpenTicks(record, this.outcomes) : record;
     // Show a skip at its moved tick (see `targetsOf`), except on a node, which limits its searches.
     const showsMoves = keys.searchesMax === undefined;
     const ticksOf = (it: StoredRequest): readonly number[] =>
@@ -155,6 +161,13 @@ export class JobView {
   /** Whether the tick is running, waits for its next attempt, or has been requested. */
   isPending(tickMs: number): boolean {
     return this.#pending.has(tickMs);
+  }
+
+  /** The tick for a new trigger. It is unused even if `lastMs`, the previous one, is wrong. */
+  triggerTickAfter(lastMs: number): number {
+    let tickMs = Math.max(this.nowMs, lastMs + 1);
+    while (!isTriggered(tickMs) || this.isPending(tickMs) || this.endingOf(tickMs)) tickMs += 1;
+    return tickMs;
   }
 
   /** Whether the last request for the tick is a skip. A skip does not affect later requests. */

@@ -10,6 +10,7 @@ import { openSummary, openTicks } from './open-ticks.js';
 import { type JobRequest, recordKey, unfinishedTicks } from '../stored/records.js';
 import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import { type JobView, withSummary } from './job-view.js';
+import { firstUnskipped } from './skips.js';
 import { toSpan, type When } from '../timing/time-input.js';
 import { Timeline } from '../timing/timeline.js';
 
@@ -71,10 +72,15 @@ function tickAt(view: JobView, when: When, isRetry = false): number {
   if (first === undefined && view.outcomeOf(dateTick) !== 'unknown') return dateTick;
   const { fromMs = 0, toMs = 0 } = toSpan(schedules, when, when);
   const scheduled = outcomes.scheduled.filter((it) => it.toMs >= fromMs && it.fromMs <= toMs);
-  const open = [...unrepairedTicks({ ...outcomes, scheduled }, timeline), ...started];
-  const unfinished = [
-    ...new Set(open.filter((ms) => dayOf(schedules, timeline.inOwnZoneData(ms)) === when.day)),
-  ];
+  // Two ticks are enough to tell that the date is ambiguous.
+  const open = new Set<number>();
+  for (const ticksMs of [unrepairedTicks({ ...outcomes, scheduled }, timeline), started]) {
+    for (const ms of ticksMs) {
+      if (open.size === 2) break;
+      if (dayOf(schedules, timeline.inOwnZoneData(ms)) === when.day) open.add(ms);
+    }
+  }
+  const unfinished = [...open];
   const [only, other] = unfinished.length > 0 ? unfinished : [first, second];
   if (only !== undefined && other === undefined) return view.asStored(only);
   // If a trigger already has a tick on that date, use that tick instead of adding one.
@@ -187,6 +193,22 @@ export function allOpen(view: JobView, action: 'retry' | 'skip'): Choice {
   };
 }
 
+/** Searches one range of outcomes at a time, because a job can have very many open ticks. */
+function findLastOpen(view: JobView, isWanted: (tickMs: number) => boolean): number | undefined {
+  const startsMs = view.outcomes.scheduled.flatMap(({ open, fromMs }) => (open > 0 ? fromMs : []));
+  let endMs = Infinity;
+  for (const startMs of [0, ...startsMs].reverse()) {
+    let foundMs: number | undefined;
+    for (const ms of openTicks(view, view.nowMs, startMs - 1)) {
+      if (ms >= endMs) break;
+      if (isWanted(ms)) foundMs = ms;
+    }
+    if (foundMs !== undefined) return foundMs;
+    endMs = startMs;
+  }
+  return undefined;
+}
+
 /** The tick that failed last, or else the latest open one. */
 function lastOpenTick(view: JobView): number | undefined {
   const failures = view.history
@@ -205,7 +227,7 @@ function lastOpenTick(view: JobView): number | undefined {
     // The caller refuses a tick in one of these states, and says why.
     having('running', 'owed', 'unknown') ??
     // The history may no longer show the failures before one that is going to be skipped.
-    [...openTicks(view, view.nowMs)].findLast(isFree)
+    findLastOpen(view, isFree)
   );
 }
 
@@ -252,8 +274,9 @@ function currentOrNext(view: JobView): number {
   const doneMs = Date.parse(record.tick);
   const timeline = timelineOf(view);
   const { nextMs } = record;
-  const tickMs =
+  const firstMs =
     nextMs && nextMs > doneMs ? timeline.inOwnZoneData(nextMs) : timeline.after(doneMs);
+  const tickMs = firstMs && firstUnskipped(record, firstMs, []);
   if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no tick left to skip`);
   const lastMs = view.timeline.latest(nowMs) ?? tickMs;
   if (lastMs > tickMs)

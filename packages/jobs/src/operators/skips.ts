@@ -1,6 +1,6 @@
 // Which ticks are left out, because of a request to skip them or a change of the schedule.
 
-import { dateTickOf, type Day, dayOf, dayOfDateTick } from '../timing/local-time.js';
+import { dateTickOf, type Day, DAY_MS, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { isMissingTick } from '../timing/missing-dates.js';
 import { ticksOfSamePeriod } from '../timing/repeated-periods.js';
 import { type Ending, isOpen } from '../stored/outcome-ranges.js';
@@ -72,6 +72,27 @@ export function whyPeriodIsTaken(
   return `the schedule has changed, and its period already has the tick ${timeline.text(otherMs)}`;
 }
 
+/** A change of the schedule affects only its own period, of which a year is the longest. */
+const CHANGE_LASTS_MS = 368 * DAY_MS;
+const timelines = new WeakMap<object, Timeline>();
+
+/** The value of `JobRecord.leftOutMs`. */
+export function nextLeftOut(record: JobRecord, outcomes: Outcomes): readonly number[] | undefined {
+  const { schedules = [] } = record;
+  const doneMs = Date.parse(record.tick);
+  const changedMs = schedules.at(-1)?.sinceMs ?? 0;
+  if (schedules.length < 2 || doneMs > changedMs + CHANGE_LASTS_MS) return undefined;
+  const timeline = timelines.get(schedules) ?? readableTimeline(record);
+  timelines.set(schedules, timeline);
+  const state = { record, outcomes, timeline };
+  const ticksMs: number[] = [];
+  for (let ms = timeline.after(doneMs); ms !== undefined; ms = timeline.after(ms)) {
+    if (!isDateSkipped(state, ms) && whyPeriodIsTaken(state, ms) === undefined) break;
+    if (ticksMs.push(ms) === SKIPS_FOLLOWED) break;
+  }
+  return ticksMs.length > 0 ? ticksMs : undefined;
+}
+
 /** The request to skip this tick. A requested tick is affected only by later requests. */
 export function skipOf(
   { scheduledAtMs, request = 0 }: Pick<Unfinished, 'scheduledAtMs' | 'request'>,
@@ -85,14 +106,16 @@ export function skipOf(
   );
 }
 
-/** The first tick from `nextMs` on that no request skips. */
+/** The first tick from `nextMs` on that neither a request nor a change of the schedule skips. */
 export function firstUnskipped(
   record: JobRecord,
   nextMs: number,
   requests: readonly Pick<StoredRequest, 'action' | 'ticksMs'>[],
 ): number | undefined {
   const skips = requests.flatMap(({ action, ticksMs }) => (action === 'skip' ? ticksMs : []));
-  const ahead = skips.filter((ms) => ms > Date.parse(record.tick));
+  const ahead = [...(record.leftOutMs ?? []), ...skips].filter(
+    (ms) => ms > Date.parse(record.tick),
+  );
   if (ahead.length === 0) return nextMs;
   const timeline = readableTimeline(record);
   const skipped = new Set(ahead.slice(0, SKIPS_FOLLOWED).map((ms) => timeline.moved(ms) ?? ms));

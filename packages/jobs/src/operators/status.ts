@@ -41,7 +41,10 @@ export interface JobStatus {
   readonly state: JobState;
   /** What is wrong and why, in words. */
   readonly problem: string | undefined;
-  /** Set if the job has ended without a run, or its time zone is an ambiguous abbreviation. */
+  /**
+   * Set if the job has ended without a run, a change of its schedule leaves out the next tick, or
+   * its time zone is an ambiguous abbreviation.
+   */
   readonly warning: string | undefined;
   readonly cron: string | undefined;
   readonly timezone: string | undefined;
@@ -113,7 +116,7 @@ export function jobStatus(
   const heldUpMs = isHeldUp && unfinished?.request === undefined && unfinished?.scheduledAtMs;
   const dueMs = heldUpMs || nextRunAtMs;
   const facts = {
-    warning: neverRanText(record) ?? (timezone && zoneProblem(timezone)),
+    warning: neverRanText(record) ?? leftOutText(record) ?? (timezone && zoneProblem(timezone)),
     cron: record.schedules?.at(-1)?.cron,
     timezone,
     description,
@@ -148,6 +151,15 @@ export function jobStatus(
   const waits = facts.worker === null ? [] : blockedWaitText(record, nowMs);
   const problem = [...(why ? [late + why] : []), ...waits, ...repeats].join('; ') || undefined;
   return { name, state: problem && !why ? 'overdue' : found, problem, ...facts };
+}
+
+function leftOutText({ leftOutMs, tick, schedules = [] }: JobRecord): string | undefined {
+  const tickMs = leftOutMs?.find((ms) => ms > Date.parse(tick));
+  if (tickMs === undefined) return undefined;
+  return (
+    `${tickText(schedules, tickMs)} will be skipped, because the schedule has changed and its ` +
+    'period already has a tick; to run both, retry it afterwards with the option force'
+  );
 }
 
 /** The problem of a job whose leader waits for blocked attempts, if it does. */

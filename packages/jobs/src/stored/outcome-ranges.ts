@@ -25,11 +25,11 @@ export interface Range {
 }
 
 /** What ranges need to know about the ticks between their ends. */
-export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following'>>;
+export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following' | 'lastOfDate'>>;
 
 /** The most ranges that one list keeps. See `withinRangeLimit`. */
 const RANGES_MAX = 1_000;
-const OPEN_RANGES_MAX = 500;
+export const OPEN_RANGES_MAX = 500;
 /** The most ticks in one open range, which limits the time that it takes to split the range. */
 const OPEN_TICKS_MAX = 1_000;
 

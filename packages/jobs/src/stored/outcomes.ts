@@ -96,11 +96,16 @@ export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEnt
   return withEnding(outcomes, ticks, tickMs, result === 'timed-out' ? 'failed' : result);
 }
 
+/** Drops the last of these ticks on each date, and skips the others. */
 function withDropped(outcomes: Outcomes, ticks: Ticks, firstMs: number, lastMs: number): Outcomes {
-  let result = outcomes;
-  for (let ms = firstMs; ms <= lastMs; ms = ticks.after(ms) ?? Number.POSITIVE_INFINITY)
-    result = withEnding(result, ticks, ms, 'dropped');
-  return result;
+  let { scheduled } = outcomes;
+  for (let ms = firstMs; ms <= lastMs;) {
+    const droppedMs = Math.min(ticks.lastOfDate?.(ms) ?? ms, lastMs);
+    if (ms < droppedMs) scheduled = withGapsSkipped(scheduled, ticks, ms, droppedMs - 1);
+    scheduled = withinRangeLimit(withTick(scheduled, ticks, droppedMs, 'dropped'));
+    ms = ticks.after(droppedMs) ?? Number.POSITIVE_INFINITY;
+  }
+  return { ...outcomes, scheduled };
 }
 
 /** Forgets the scheduled ticks after `timeMs`, so that the schedule runs them again. */

@@ -82,7 +82,7 @@ export interface JobRun extends RunStart {
   readonly willRetry?: boolean | undefined;
   /** If several ticks were skipped together, the first one. `scheduledAtMs` is the last. */
   readonly skippedFromMs?: number | undefined;
-  /** Set if nobody has given up the skipped ticks, so that they have the outcome `dropped`. */
+  /** Set if nobody has given up the skipped ticks, so that the last of each date is `dropped`. */
   readonly isOpen?: boolean | undefined;
 }
 
@@ -120,6 +120,8 @@ export interface JobRecord extends ScheduleState {
   readonly description?: string | undefined;
   /** The first tick after `tick`, or null if there is none. */
   readonly nextMs?: number | null | undefined;
+  /** The next ticks, if a change of the schedule keeps them from running. */
+  readonly leftOutMs?: readonly number[] | undefined;
   /** The writer's token and totals, which reveal later writes of the totals alone. */
   readonly written?: Written | undefined;
   /** The id of the next history entry. */
@@ -305,6 +307,7 @@ const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
   schedules: isSchedules,
   description: isText,
   nextMs: (value) => value === null || isTime(value),
+  leftOutMs: listOf(isTime),
   written: having({ token: isText, completed: isCount, failed: isCount }),
   nextId: isCount,
   unfinished: isUnfinished,

@@ -1,9 +1,10 @@
-import { invalidArgument } from '@raftd/protocol';
+import { invalidArgument, limitExceeded } from '@raftd/protocol';
 import {
   crontabLineError,
   type Expression,
   intervalOf,
   readExpression,
+  refuseUnclear,
 } from './cron-expression.js';
 import { CronRule } from './cron-rule.js';
 import { offsetMs } from './local-time.js';
@@ -13,6 +14,10 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 86_400_000;
 /** No zone changes its clocks and changes them back within this time. */
 const STEADY_STEP_MS = 4 * DAY_MS;
+
+/** An expression that lists every value of every field is shorter. */
+const CRON_CHARS_MAX = 2_000;
+const ZONE_CHARS_MAX = 100;
 
 /** Computes ticks, the times that match a cron expression, in milliseconds since 1970. */
 export class Calendar implements Expression {
@@ -33,6 +38,17 @@ export class Calendar implements Expression {
       throw crontabLineError(text) ?? error;
     }
     if (this.after(0) === undefined) throw invalidArgument('cron', `matches no date: ${this.cron}`);
+  }
+
+  /** Like the constructor, but with the checks that a stored schedule need not pass. */
+  static ofInput(text: string, zone: string | undefined): Calendar {
+    if (typeof text === 'string' && text.length > CRON_CHARS_MAX)
+      throw limitExceeded('cron', CRON_CHARS_MAX);
+    if (typeof zone === 'string' && zone.length > ZONE_CHARS_MAX)
+      throw limitExceeded('timezone', ZONE_CHARS_MAX);
+    const calendar = new Calendar(text, zone);
+    refuseUnclear(calendar);
+    return calendar;
   }
 
   /** The first scheduled time after `timeMs`, if there is one. */

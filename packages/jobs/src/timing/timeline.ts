@@ -7,6 +7,7 @@ import {
   dayOf,
   firstMsOf,
   lastMsOf,
+  startIn,
   type StoredSchedule,
   tickText,
 } from './local-time.js';
@@ -118,6 +119,17 @@ export class Timeline {
   /** A tick as messages show it: in the job's zone, so that it starts with its date. */
   text(tickMs: number): string {
     return tickText(this.schedules, tickMs);
+  }
+
+  /**
+   * The tick that stands for the date of `tickMs` if no tick of that date runs: the last one that
+   * the same schedule has on it. If a tick can be the only one of its date, each stands for itself.
+   */
+  lastOfDate(tickMs: number): number {
+    const { calendar, throughMs = tickMs } = this.periodAt(tickMs) ?? {};
+    if (calendar === undefined || calendar.isOncePerDate) return tickMs;
+    const endMs = startIn(calendar.timezone, dayIn(calendar.timezone, tickMs) + 1) - 1;
+    return Math.max(tickMs, calendar.latest(Math.min(endMs, throughMs)) ?? tickMs);
   }
 
   /** The ticks that have this date, oldest first. */

@@ -42,8 +42,8 @@ test('stored ranges say the same as a table with a row for each tick', async () 
           isOpen: result === 'dropped',
         };
         outcomes = stored(withEntry(outcomes, timeline, isMissed ? missed : run(minute, result)));
-        if (result === 'dropped') table.fill(result, minute, minute + more + 1);
-        else if (isMissed) for (let at = 0; at <= more; at += 1) table[minute + at] ??= 'skipped';
+        if (result === 'dropped') table[minute + more] = result;
+        if (isMissed) for (let at = 0; at <= more; at += 1) table[minute + at] ??= 'skipped';
         else if (result !== 'skipped' || table[minute] !== 'succeeded') table[minute] = result;
       }
       const failed = table.flatMap((it, minute) =>

@@ -1,4 +1,4 @@
-import { Calendar, refuseUnclear, type TimeInput, toSpan, toWhen } from '@raftd/jobs';
+import { Calendar, type TimeInput, toSpan, toWhen } from '@raftd/jobs';
 import { checkArgumentCount } from '../../arguments/count.js';
 import { checkOptions } from '../../arguments/options.js';
 import { NEXT_TICKS } from '../../arguments/shapes.js';
@@ -26,8 +26,7 @@ export function nextTicks(cron: string, options: NextTicksOptions = {}): Date[] 
   checkOptions(NEXT_TICKS, options);
   const { timezone, count = 5 } = options;
   checkInteger('count', count, 1, COUNT_MAX);
-  const calendar = new Calendar(cron, timezone);
-  refuseUnclear(calendar);
+  const calendar = Calendar.ofInput(cron, timezone);
   const from = toWhen('from', options.from ?? Date.now());
   const { fromMs = 0 } = toSpan([calendar], from, undefined);
   const afterMs = typeof from === 'number' ? from : fromMs - 1;

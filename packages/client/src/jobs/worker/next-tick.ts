@@ -8,7 +8,7 @@ import {
   type JobRecord,
   type JobRequest,
   type LeaderState,
-  missingBetween,
+  lostDates,
   unfinishedTicks,
   type StoredRequest,
   ticksLeft,
@@ -75,14 +75,11 @@ export function newTick(scheduledAtMs: number, attempt = 0): Unfinished {
   return { scheduledAtMs, attempt, failures: 0, crashes: 0 };
 }
 
-/** The most ticks that one step drops, because each needs a search of the cron expression. */
-const DROPPED_MAX = 200;
-
 /** Which of the due ticks to run, and which to pass over first. */
 export interface DueTicks {
   /** The tick to run. Undefined if the leader has to choose again. */
   readonly tick?: Unfinished | undefined;
-  /** `late` and `overtaken` give up the due ticks up to `throughMs`. `dropped` leaves them open. */
+  /** `late` and `overtaken` give up the due ticks up to `throughMs`. `dropped` leaves some open. */
   readonly passed?: { readonly why: 'late' | 'overtaken' | 'dropped'; readonly throughMs: number };
 }
 
@@ -110,30 +107,13 @@ export function dueTicks(
   const started = unfinishedTicks(record).find(({ scheduledAtMs }) => scheduledAtMs === tickMs);
   const tick = newTick(tickMs, started?.attempt);
   if (tickMs === nextMs) return { tick };
-  // By default, the expression decides, so the ticks of each schedule are passed by themselves.
-  const period = missed === undefined ? timeline.periodAt(nextMs) : undefined;
-  const throughMs = latest(Math.min(tickMs - 1, period?.throughMs ?? Infinity));
-  if (period?.calendar.isOncePerDate) return droppedTicks(state, policy, nextMs, throughMs);
+  if (missed !== undefined)
+    return { tick, passed: { why: 'overtaken', throughMs: latest(tickMs - 1) } };
+  const { isLost, throughMs } = lostDates(state, policy.isLeftOut, nextMs, tickMs) ?? {};
+  if (throughMs === undefined) return { tick: newTick(nextMs) };
+  if (isLost) return { passed: { why: 'dropped', throughMs } };
   const isNext = timeline.after(throughMs) === tickMs;
   return { tick: isNext ? tick : undefined, passed: { why: 'overtaken', throughMs } };
-}
-
-/** Drops consecutive ticks. It stops before a missing date, which the next write then finds. */
-function droppedTicks(
-  { timeline, outcomes }: LeaderState,
-  { isLeftOut }: DuePolicy,
-  firstMs: number,
-  lastMs: number,
-): DueTicks {
-  if (isLeftOut(firstMs)) return { tick: newTick(firstMs) };
-  let throughMs = firstMs;
-  for (let count = 1; count < DROPPED_MAX && throughMs < lastMs; count += 1) {
-    const ms = timeline.after(throughMs) ?? lastMs;
-    if (endingOf(outcomes, ms) !== undefined || isLeftOut(ms)) break;
-    if (missingBetween(timeline, throughMs, ms).length > 0) break;
-    throughMs = ms;
-  }
-  return { passed: { why: 'dropped', throughMs } };
 }
 
 /** The attempts that a requested tick has had, so that a repeated run is never attempt 1. */

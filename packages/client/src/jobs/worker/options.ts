@@ -1,4 +1,4 @@
-import { ambiguities, Calendar, refuseUnclear, type RunCause } from '@raftd/jobs';
+import { ambiguities, Calendar, type RunCause } from '@raftd/jobs';
 import { checkFunction, checkName } from '../../arguments/values.js';
 import type { Leadership } from '../../elections/leadership.js';
 import type { RunOptions } from '../../elections/run-election.js';
@@ -23,8 +23,8 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   /**
    * How to handle runs that were missed during an outage or a long job. `latest` runs only the most
    * recent one, and `all` runs each in order. `skip` runs the most recent one only if it is at most
-   * `lateMs` overdue. The default is like `latest`, but an earlier tick that is the only one of its
-   * date stays open for an operator. A run that was interrupted is repeated under every policy.
+   * `lateMs` overdue. The default is like `latest`, but each date on which no tick ran keeps one
+   * open for an operator. A run that was interrupted is repeated under every policy.
    */
   readonly missed?: MissedPolicy | undefined;
   /** With `missed: 'skip'`, how long after its scheduled time a run may start. Default: 30,000. */
@@ -151,8 +151,7 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
     onNotice = warnOfNotice,
     ...run
   } = options;
-  const calendar = new Calendar(cron, timezone);
-  refuseUnclear(calendar);
+  const calendar = Calendar.ofInput(cron, timezone);
   checkFunction('job', job);
   checkName('election', name);
   const { log } = host.ports;
