@@ -65,6 +65,7 @@ const CLIENT_FOLDERS = [
   'warnings',
   'telemetry',
   'arguments',
+  'namespace',
   'security',
   'calls',
   'leases',

@@ -86,7 +86,7 @@ test('the code cache is reused, and ignored if it is stale, truncated or unwrita
 });
 
 test("the package leaves out what the Docker page's commands create", () => {
-  const created = ['raftd.secret', 'raftd.secret.crt', 'node.secret', 'billing.token', 'backups'];
+  const created = ['raftd.secret', 'raftd.secret.crt', 'node.secret', 'billing.url', 'backups'];
   const files = [...created, 'compose.yaml'].filter((it) => isDeploymentFile(`docker/${it}`));
   expect(files).toEqual(['compose.yaml']);
 });

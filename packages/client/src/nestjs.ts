@@ -9,7 +9,7 @@ import type { Job, ScheduleOptions } from './jobs/worker/options.js';
 
 /** The options of `connect()`. Here `background` is true by default. */
 export interface RaftdModuleOptions extends ConnectOptions {
-  /** Default: the environment variable `RAFTD_ENDPOINTS`. */
+  /** Default: the environment variable `RAFTD_URL`, `RAFTD_URL_FILE` or `RAFTD_ENDPOINTS`. */
   readonly endpoints?: string | readonly string[] | undefined;
 }
 

@@ -7,6 +7,12 @@ export type ByteString = string & { readonly brand: 'ByteString' };
  */
 export type Revision = number & { readonly brand: 'Revision' };
 
+/** The keys in [start, end). */
+export interface KeySpan {
+  readonly start: ByteString;
+  readonly end: ByteString;
+}
+
 /** Chosen at random by the client, never reused. */
 export type LeaseId = string & { readonly brand: 'LeaseId' };
 

@@ -14,8 +14,8 @@ export interface Maximum {
 export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 const FOREIGN =
-  'Unless this worker was evicted just now, a worker of another raftd cluster wrote to the ' +
-  'store: see "Tokens from another cluster" in docs/reference/fencing.md';
+  'Unless this worker was evicted just now, a worker of another raftd cluster or namespace wrote ' +
+  'to the store: see "Tokens from another cluster" in docs/reference/fencing.md';
 
 /**
  * Checks a fencing token against the highest stored one. A greater token becomes the new maximum,

@@ -89,7 +89,7 @@ export {
 } from './stored/schedule-list.js';
 export { type AdvancePlan, Advances } from './operators/advance.js';
 export { lostDates } from './operators/lost-dates.js';
-export { commandLine, jobCommand } from './operators/command-line.js';
+export { commandLine, jobCommand, shellWord } from './operators/command-line.js';
 export { missingText, openTicks, repairCommands, repairText } from './operators/open-ticks.js';
 export {
   type JobTick,
@@ -129,3 +129,4 @@ export {
   OVERDUE_AFTER_MS,
   repeatingText,
 } from './operators/status.js';
+export { jobPermissions } from './operators/permissions.js';

@@ -18,6 +18,8 @@ import { jobDetail, jobHealth, listJobs } from './views/jobs.js';
 import { keyDetail, listKeys } from './views/keys.js';
 import type { ListQuery } from './views/list-query.js';
 import { fullStatus } from './views/status.js';
+import { mayObserve } from './viewer.js';
+import { appsOf, withinApp } from './views/apps.js';
 
 /** What the monitoring routes need to authorize a request and to log a failure. */
 export interface Access {
@@ -123,12 +125,14 @@ function handlersOf(sources: Sources): Readonly<Record<string, Handler>> {
   const clusterViews = new ClusterViews(sources);
   const json =
     (read: (list: ListQuery, text: (name: string) => string) => unknown): Handler =>
-    async (response, viewer, query) => {
+    async (response, caller, query) => {
       if (!sources.server.hasState()) throw new HttpError(503, NOT_CAUGHT_UP);
       const text = (name: string): string => query.get(name) ?? '';
       const { state } = sources.machine;
       const unloggedMs = sources.server.unloggedMs();
-      const list = { state, unloggedMs, viewer, search: text('search'), from: text('from') };
+      const app = text('app');
+      const viewer = app ? withinApp(caller, app) : caller;
+      const list = { state, unloggedMs, viewer, app, search: text('search'), from: text('from') };
       sendJson(response, await read(list, text));
     };
   const asset = (path: string): [string, Handler] => [path, (to) => sendAsset(to, path)];
@@ -143,6 +147,11 @@ function handlersOf(sources: Sources): Readonly<Record<string, Handler>> {
     },
     '/status': async (response, caller) => sendJson(response, await fullStatus(sources, caller)),
     '/api/cluster': async (response, { dial }) => sendJson(response, await clusterViews.get(dial)),
+    '/api/apps': async (response, caller) =>
+      sendJson(
+        response,
+        appsOf(sources.machine.state).filter((it) => mayObserve(caller, `${it}/`)),
+      ),
     '/api/elections': json(listElections),
     '/api/election': json((list, text) => electionDetail(list, text('name'))),
     '/api/recovery': json(listRecoveryPauses),

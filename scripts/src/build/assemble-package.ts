@@ -45,7 +45,7 @@ export function assemblePackage(root: string): void {
 
 /** False for the secrets, backups and archives that a user has put beside the Dockerfile. */
 export function isDeploymentFile(path: string): boolean {
-  const isUsers = /[\\/](tls|backups)$|\.(tgz|key|token|secret|crt)$/.test(path);
+  const isUsers = /[\\/](tls|backups)$|\.(tgz|key|token|url|secret|crt)$/.test(path);
   return !isUsers && !withSlashes(path).endsWith(CHART_ALERTS);
 }
 

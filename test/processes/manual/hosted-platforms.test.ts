@@ -52,11 +52,9 @@ test('a node keeps its grants through a deployment, and exits without its data',
   const { host, inContainer, untilReady } = await makeService(network);
   const first = await serve(host, inContainer('raftd'));
   await untilReady();
-  await host.run(inContainer('raftctl user add billing --role admin'));
-  const token = (await host.run(inContainer('raftctl user token billing'))).trim();
+  const url = (await host.run(inContainer('raftctl app add shop'))).trim();
   host.write('worker.mjs', WORKER);
-  const worker = host.start(`RAFTD_ENDPOINTS=raftd.internal:7400 RAFTD_API_TOKEN=${token} \\
-    RAFTD_TLS_CA="$(< raftd.secret.crt)" node worker.mjs`);
+  const worker = host.start(`RAFTD_URL='${url}' node worker.mjs`);
   await untilPrinted(worker, 'held');
   expect((await attempt(host, inContainer('raftd'))).text).toContain('DATA_LOCKED');
   await stop(first);

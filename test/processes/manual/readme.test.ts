@@ -44,11 +44,11 @@ test("the README's commands work in a project, without npm start", async () => {
   expect(stdout).toMatch(/I lead with token \d+/);
 });
 
-test('three secure nodes and a worker need at most eight commands and three files', async (context) => {
+test('three secure nodes and a worker need at most six commands, and the worker no file', async (context) => {
   await using network = await createNetwork(context);
   const [worker, own, ...nodes] = (await addHosts(network, 5)).reverse();
   const commands = commandsUnder('Run your own nodes');
-  expect(commands.length).toBeLessThanOrEqual(8);
+  expect(commands.length).toBeLessThanOrEqual(6);
   const [create, start, ...rest] = commands;
   await own.run(create);
   await Promise.all(
@@ -58,11 +58,12 @@ test('three secure nodes and a worker need at most eight commands and three file
     }),
   );
   const patient = 'raftctl() { command raftctl --timeout 60s "$@"; }';
-  await own.run([patient, ...rest.slice(0, -1)].join('\n'));
-  for (const file of ['billing.token', 'raftd.secret.crt']) worker.write(file, own.read(file));
+  const url = (await own.run([patient, ...rest.slice(0, -1)].join('\n'))).trim();
   worker.write('leader.mjs', blocksOf(README, 'js')[0]);
   await worker.run(`mkdir node_modules; ln -s ${PACKAGE} node_modules/raftd`);
-  expect(await worker.run(rest.at(-1))).toMatch(/^charged batch-1 .*\ncharged batch-2 /);
+  expect(await worker.run(rest.at(-1).replace('raftds://shop:…', url))).toMatch(
+    /^charged batch-1 .*\ncharged batch-2 /,
+  );
 });
 
 test('npm start serves, and a second instance is refused', async () => {

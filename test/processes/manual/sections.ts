@@ -74,7 +74,7 @@ const DEPLOYMENT: Record<string, Record<string, Action>> = {
       hosts.get('n1').write(CONFIG, settingsOf(site, 'n1')),
     'Stop the workers': ({ site }) => site.worker.run('systemctl stop billing'),
     '[Log in]': ({ link }) => link({ replace: { ',10.0.0.2:7400,10.0.0.3:7400': '' } }),
-    '[add a user for each application]': follow,
+    '[add a user for each service]': follow,
     'start the workers': ({ site }) => site.worker.run('systemctl start billing'),
   },
   'grow-to-three-nodes': {
@@ -114,9 +114,9 @@ const DEPLOYMENT: Record<string, Record<string, Action>> = {
   'start-the-nodes': {},
   'log-in': {},
   'run-a-program-on-the-leading-host': {
-    "Put your nodes' addresses into": ({ site }) =>
+    'Add `--pass-credentials`': ({ site }) =>
       site.worker.write('raftd-worker@.service', shipped('systemd/raftd-worker@.service')),
-    'Copy `raftd.secret.crt`': withToken('worker', 'billing'),
+    'Copy `billing.url`': ({ site }) => site.copy(site.worker, 'billing.url'),
   },
 };
 
@@ -224,15 +224,15 @@ const onEachNode = async ({ site, link }: Parameters<Action>[0]): Promise<void> 
 };
 
 const OTHERS: Record<string, Record<string, Action>> = {
-  'security#add-a-user-for-each-application': {
-    [ADD_USERS]: ({ site }) => {
-      site.copy(site.worker, 'billing.token');
-      return giveCredentials(site);
-    },
-  },
+  'applications#add-an-application': {},
   'security#lost-admin-credentials': {},
   'certificates#replace-the-secret': {
     'give the workers and Prometheus the longer': giveCa,
+    'the new URL from `raftctl app url billing --tls-ca raftd.secret.crt`': async ({ site }) =>
+      site.worker.write(
+        '/etc/raftd/billing.url',
+        await site.admin('raftctl app url shop --tls-ca raftd.secret.crt'),
+      ),
     '[Install that file]': followUntilReloaded,
     '[Install it again]': followUntilReloaded,
     '[Install the new secret]': followUntilReloaded,
@@ -299,6 +299,12 @@ export const SECTIONS: Record<string, Sentences> = {
   ...under('operations/recovery#', RECOVERY),
   ...under('operations/operations#', OPERATIONS),
   ...under('operations/', OTHERS),
+  'reference/security#add-a-user-with-a-role': {
+    [ADD_USERS]: ({ site }) => {
+      site.copy(site.worker, 'billing.token');
+      return giveCredentials(site);
+    },
+  },
   ...commandsOnly(...sectionsOf('runbook').keys()),
   'runbook#raftdelectionstuck': { '`raftctl election set --lock-delay` sets': ignore },
 };

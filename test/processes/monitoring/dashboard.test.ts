@@ -411,3 +411,34 @@ test('the billing example charges once a day through repairs, and its page shows
   );
   expect(errors).toEqual([]);
 });
+
+test('the dashboard shows one application', async (context) => {
+  const { page, errors, follow, see } = await open(context, {
+    viewport: { width: 375, height: 860 },
+  });
+  await using cluster = await startCluster({ nodes: 1 });
+  await using stack = new AsyncDisposableStack();
+  for (const namespace of ['shop', 'shop2']) {
+    const client = stack.use(await connect(cluster.endpoints, { namespace }));
+    await client.auth.addApp(namespace);
+    await client.put('schedule/cleanup', JSON.stringify({ tick: new Date().toISOString() }));
+    await client.lock('report').acquire();
+  }
+  await page.goto(`http://${cluster.address('n1')}/`);
+  await see('Elections and locks', 'shop2/report');
+  await page.getByLabel('Application').selectOption('shop');
+  await page.waitForURL(/app=shop$/);
+  for (const [view, region, name] of [
+    ['Overview', 'Elections and locks', 'shop/report'],
+    ['Jobs', 'Scheduled jobs', 'shop/cleanup'],
+    ['Keys', 'Keys', 'schedule/shop/cleanup'],
+  ]) {
+    await follow(view);
+    await see(region, name);
+    expect(await page.locator('main').innerText()).not.toMatch(/shop2|you lack/);
+  }
+  await review(page, 'application');
+  await page.getByLabel('Application').selectOption('');
+  await see('Keys', 'schedule/shop2/cleanup');
+  expect(errors).toEqual([]);
+});

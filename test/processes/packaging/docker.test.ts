@@ -20,13 +20,6 @@ const ADDRESSES = NODES.map((name) => `${name}:7400`);
 
 const commands = (heading: string) => blocksOf(docsPage('operations/docker', heading), 'sh');
 
-/** The commands of a section on another page. */
-const scriptOf = (page: string, heading: string) =>
-  stepsOf(docsPage(`operations/${page}`, heading))
-    .map(({ command }) => `${command}\n`)
-    .join('');
-const ADD_USER = scriptOf('security', 'Add a user for each application');
-
 /** A copy of the directory `docker`. */
 async function makeSite() {
   const site = await hosts(ADDRESSES);
@@ -83,11 +76,11 @@ test('compose.yaml has the settings and limits of the chart', () => {
 
 test('a worker keeps its grant through an upgrade, a new secret and a lost volume', async () => {
   const { site, docker, follow, writeOverride } = await makeSite();
-  await docker.shell(commands('Start three nodes').join('') + ADD_USER);
+  await docker.shell(commands('Start three nodes').join(''));
   writeOverride();
   await follow('Add a worker');
   const holders = async () =>
-    JSON.parse(await docker.shell('raftctl election show billing -o json')).holders;
+    JSON.parse(await docker.shell('raftctl election show billing/billing -o json')).holders;
   await expect.poll(holders).toHaveLength(1);
   const [{ token }] = await holders();
   docker.fewestHealthy = 3;
@@ -110,9 +103,10 @@ test('a worker keeps its grant through an upgrade, a new secret and a lost volum
         .join(''),
     );
     // The stand-in for Docker copies a mounted file, so it must pass on a change in place.
-    if (at === 0)
-      cpSync(docker.path('./raftd.secret.crt'), site.local(3, '/etc/raftd/raftd.secret.crt'));
-    else await follow('Replace the secret');
+    if (at === 0) {
+      const url = await docker.shell(/`(raftctl app url .*?)`/.exec(page)[1]);
+      writeFileSync(site.local(3, '/etc/raftd/billing.url'), url);
+    } else await follow('Replace the secret');
   }
   for (const at of NODES.keys()) {
     const inUse = read(site.local(at, '/etc/raftd/raftd.secret'));
@@ -157,7 +151,6 @@ test('nodes without data serve only at the first start, or after a restore', asy
   expect(all(report, /^(n\d) +certificate +ok/gm)).toEqual(['n1', 'n2', 'n3']);
   await site.probe('/metrics', 401);
 
-  await docker.shell(ADD_USER);
   writeOverride();
   await follow('Add a worker');
   await untilNextTick();

@@ -82,6 +82,8 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'cert secret': () => [`${shared.cluster.directory}/raftd.secret`],
   'cert node': () => ['n2', 'b', '--out', shared.cluster.certificates.directory],
   'cert client': () => ['user', '--out', shared.cluster.certificates.directory],
+  'app add': () => ['shop'],
+  'app url': () => ['shop'],
   'role add': () => ['role'],
   'role grant': () => ['role', '--read', 'a/'],
   'role list': () => [],

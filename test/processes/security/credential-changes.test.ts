@@ -84,7 +84,7 @@ test("a user that is added again cannot revoke its predecessor's lease", async (
 });
 
 test('the example role of the security guide can run the billing schedule', async () => {
-  const guide = docsPage('operations/security', 'Add a user for each application');
+  const guide = docsPage('reference/security', 'Add a user with a role');
   for (const [line] of guide
     .replace(/\\\n +/g, '')
     .matchAll(/(?<=^\$ raftctl )(role|user) add .*/gm)) {

@@ -319,12 +319,12 @@ tests:
           - exp_labels: { severity: warning, job: raftd, name: billing }
             exp_annotations:
               summary: billing has a tick that has failed or did not run.
-              description: Run raftctl job retry --all-failed -- 'billing', or use skip in place of retry to give the open ticks up.
+              description: Run raftctl --namespace=/ job retry --all-failed -- 'billing', or use skip in place of retry to give the open ticks up.
               runbook_url: docs/runbook.md#raftdjobfailed
           - exp_labels: { severity: warning, job: raftd, name: it's }
             exp_annotations:
               summary: it's has a tick that has failed or did not run.
-              description: Run raftctl job retry --all-failed -- 'it'\''s', or use skip in place of retry to give the open ticks up.
+              description: Run raftctl --namespace=/ job retry --all-failed -- 'it'\''s', or use skip in place of retry to give the open ticks up.
               runbook_url: docs/runbook.md#raftdjobfailed
       - alertname: RaftdJobOverdue
         eval_time: 40m

@@ -156,7 +156,7 @@ groups:
         annotations:
           summary: "{{ $labels.name }} has a tick that has failed or did not run."
           description: >-
-            Run raftctl job retry --all-failed --
+            Run raftctl --namespace=/ job retry --all-failed --
             '{{ reReplaceAll "'" "'\\''" $labels.name }}', or use skip in place of retry to give the
             open ticks up.
           runbook_url: docs/runbook.md#raftdjobfailed

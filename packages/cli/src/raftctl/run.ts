@@ -20,7 +20,7 @@ export async function runRaftctl(): Promise<void> {
     await enableFileSync();
     await run(stdout);
   } catch (error) {
-    process.stderr.write(`raftctl: ${describe(error)}\n`);
+    process.stderr.write(`raftctl: ${withoutTokens(describe(error))}\n`);
     process.exitCode = exitCodeOf(error);
   }
   if (stdout.isStuck) process.exit();
@@ -39,7 +39,8 @@ async function run(stdout: StandardOutput): Promise<void> {
   for (const command of commands) {
     command.configureOutput({
       writeOut: (text) => help.push(text),
-      outputError: (text, write) => write(printableLines(withHint(command.name(), text, args))),
+      outputError: (text, write) =>
+        write(withoutTokens(printableLines(withHint(command.name(), text, args)))),
     });
   }
   try {
@@ -57,4 +58,9 @@ function describe(error: unknown): string {
     return printable(error.message);
   if ('code' in error) return printable(`${withFlagName(error)} (${String(error.code)})`);
   return printableLines(String(error.stack));
+}
+
+/** An error can quote an argument, and a URL can be passed in the wrong place. */
+function withoutTokens(text: string): string {
+  return text.replaceAll(/(?<=raftd_[0-9a-f]{32}_)[0-9a-f]+/g, '***');
 }

@@ -5,7 +5,7 @@ const SETTINGS: readonly string[] = [...KEYS, 'config'];
 
 /** Variables that raftctl and the client library use, and that raftd must not report as unknown. */
 const CLIENT_VARIABLE =
-  /^RAFTD_(ENDPOINTS|TOKEN|ELECTION|HOLDER|USER|TLS_SERVER_NAME|(API_TOKEN|PASSWORD)(_FILE)?)$/;
+  /^RAFTD_(ENDPOINTS|TOKEN|ELECTION|HOLDER|USER|TLS_SERVER_NAME|(API_TOKEN|PASSWORD|URL)(_FILE)?)$/;
 
 /** Kubernetes sets these in every pod for a Service whose name starts with "raftd". */
 const SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_|_PORT=(tcp|udp):/;

@@ -34,6 +34,7 @@ const fake = vi.hoisted(() => {
 });
 vi.mock('../../src/raftctl/session/connect.js', () => ({
   connectTo: vi.fn(async () => fake.client),
+  urlOf: () => ({ addresses: [] }),
 }));
 vi.mock('node:os', { spy: true });
 // A mock of a wrong path is ignored, and the examples would then connect to their addresses.
@@ -48,7 +49,10 @@ vi.mock('../../src/raftctl/security/cert-files.js', () => ({
   createSecret: fake.method('createSecret'),
   issueClient: fake.method('issueClient'),
 }));
-vi.mock('../../../client/src/security/environment.js', () => ({ readSecretFile: () => 'secret' }));
+vi.mock('../../../client/src/security/environment.js', async (original) => ({
+  ...(await original()),
+  readSecretFile: () => 'secret',
+}));
 vi.mock('../../src/raftctl/keys/txn-document.js', () => ({
   readTxn: () => ({ txn: {}, guards: [{ election: 'file', token: 1n }] }),
 }));

@@ -6,7 +6,8 @@ import { connectTo } from '../../src/raftctl/session/connect.js';
 const endpoints = 'ws://127.0.0.1:9';
 
 function failure(endpointsGiven: boolean): Promise<unknown> {
-  const globals = { endpoints, endpointsGiven, output: 'table', timeoutMs: 500 } as const;
+  const given = { target: endpoints, options: {}, environment: {} };
+  const globals = { endpoints, given, endpointsGiven, output: 'table', timeoutMs: 500 } as const;
   return connectTo(globals, {}).catch((error: unknown) => error);
 }
 

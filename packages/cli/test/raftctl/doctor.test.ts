@@ -152,13 +152,15 @@ test.each([
 });
 
 test.each([
-  [['billing/eu-1'], 'billing/eu-1'],
-  [['billing', 'report'], 'NAME'],
-  [['monthly report'], 'NAME'],
-  [['a;b'], 'NAME'],
-  [['--all'], 'NAME'],
+  [['billing/eu-1'], '--namespace=/ job runs billing/eu-1'],
+  [['billing/eu-1', 'report'], '--namespace=/ job runs NAME'],
+  [['billing'], 'job runs billing'],
+  [['billing', 'report'], 'job runs NAME'],
+  [['monthly report'], 'job runs NAME'],
+  [['a;b'], 'job runs NAME'],
+  [['--all'], 'job runs NAME'],
 ])('the remedy for the jobs %j is a command with %s', async (names, word) => {
   const jobs = names.map((name) => ({ name, problem: 'it failed', missingDates: [] }));
   const [{ remedy }] = await jobFindings({ listJobs: () => Promise.resolve({ jobs }) });
-  expect(remedy).toContain(`raftctl job runs ${word},`);
+  expect(remedy).toContain(`raftctl ${word},`);
 });

@@ -221,7 +221,9 @@ export class Client {
     checkOptions(shapes.SCHEDULE, options);
     checkName('election', name);
     const leave = enterLoop(this.#core, { method: 'schedule', name, signal: options.signal });
-    await schedule(this.#recipeHost(), name, options, job).finally(leave);
+    await schedule(this.#recipeHost(), name, options, job)
+      .finally(leave)
+      .catch((error: unknown) => this.#core.requests.explain(error, { job: name }));
   }
 
   /** Returns a handle to inspect and control the job that `schedule(name)` runs. */
@@ -262,15 +264,29 @@ export class Client {
     } as const;
     // Watch for a duplicate call only without an id. With one, `group.run()` reports it.
     const leave = options.id === undefined ? enterLoop(this.#core, call) : undefined;
+    const uses = { campaign: [`${name}/`], keys: `shards/${name}/` };
     await withEitherSignal(shutdown, options.signal, (signal) =>
       shards(this.#recipeHost(), name, { ...options, signal }, body),
-    ).finally(leave);
+    )
+      .finally(leave)
+      .catch((error: unknown) => this.#core.requests.explain(error, uses));
   }
 
   #recipeHost(): RecipeHost {
     const { requests, holdings, outage, ports, metrics, router, attempts } = this.#core;
     const hasLeader = (): boolean => router.leader() !== undefined;
-    return { client: this, requests, holdings, outage, ports, metrics, attempts, hasLeader };
+    const { prefix } = this.#core.options;
+    return {
+      client: this,
+      prefix,
+      requests,
+      holdings,
+      outage,
+      ports,
+      metrics,
+      attempts,
+      hasLeader,
+    };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -10,6 +10,7 @@ import { invalidArgument } from '../base/errors.js';
 import type { ClientPorts, Logger } from '../base/ports.js';
 import type { SecurityOptions } from '../security/options.js';
 import { serverOf, traced, type TracedOperation } from '../telemetry/tracing.js';
+import { prefixOf } from '../namespace/names.js';
 
 export interface ConnectOptions extends SecurityOptions {
   /** Cancels connecting. It has no effect once the client is connected. */
@@ -54,9 +55,14 @@ export interface ConnectOptions extends SecurityOptions {
   readonly blockedMaxMs?: number | undefined;
   /** The default display name in elections and locks. Default: the host name. */
   readonly label?: string | undefined;
+  /**
+   * Keeps the client's keys, elections and jobs apart from those of other applications. `/` is the
+   * whole cluster. Default: the namespace of the URL, or else the whole cluster.
+   */
+  readonly namespace?: string | undefined;
 }
 
-/** Endpoints such as `ws://n1:7401,n2:7402`, as a string, an array or `{ endpoints }`. */
+/** A URL, or endpoints such as `ws://n1:7401,n2:7402` as a string, an array or `{ endpoints }`. */
 export type ConnectTarget =
   string | readonly string[] | { readonly endpoints: string | readonly string[] };
 
@@ -160,5 +166,6 @@ function coreOptions(options: ConnectOptions): CoreOptions {
     blockedMaxMs: options.blockedMaxMs ?? defaults.blockedMaxMs,
     label: options.label ?? defaults.label,
     background: options.background,
+    prefix: options.namespace === undefined ? '' : prefixOf(options.namespace),
   };
 }

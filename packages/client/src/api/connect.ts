@@ -14,11 +14,12 @@ import { checkSecurity, type SecurityOptions } from '../security/options.js';
 import { assertOnLoopback, isInsecure } from '../security/plain-text.js';
 import { type Client, coreOf } from './client.js';
 import { checkAndConnect, type ConnectOptions, type ConnectTarget } from './connect-with.js';
+import { withUrl } from '../core/url-settings.js';
 
 /**
  * Connects to a cluster, and resolves once a node answers. `target` defaults to the
- * `RAFTD_ENDPOINTS` environment variable. See {@link ConnectOptions} for the options, and
- * {@link Client} for the calls.
+ * environment variable `RAFTD_URL`, `RAFTD_URL_FILE` or `RAFTD_ENDPOINTS`. See
+ * {@link ConnectOptions} for the options, and {@link Client} for the calls.
  */
 export async function connect(
   target?: ConnectTarget | undefined,
@@ -36,18 +37,26 @@ interface InternalOptions extends Pick<CoreOptions, 'allowsOtherClusters'> {
 /** Like `connect`, but `onExpiry` replaces the process warning of an expiring certificate. */
 export async function connectReporting(
   onExpiry: (message: string) => void,
-  target: ConnectTarget | undefined,
-  options: ConnectOptions,
+  passed: ConnectTarget | undefined,
+  asked: ConnectOptions,
   { insecure, ...internal }: InternalOptions = {},
 ): Promise<Client> {
-  const environment = environmentOfProcess();
-  const problem = environmentProblem(environment);
+  const own = environmentOfProcess();
+  const problem = environmentProblem(own);
   if (problem !== undefined) throw invalidArgument('environment', `is invalid: ${problem}`);
+  checkKind(asked);
+  const { target, options, environment, url } = withUrl({
+    target: passed,
+    options: asked,
+    environment: own,
+  });
   const endpoints = target ?? environment['RAFTD_ENDPOINTS'];
   if (endpoints === undefined) {
-    throw invalidArgument('endpoints', 'must be passed to connect() or set in RAFTD_ENDPOINTS');
+    throw invalidArgument(
+      'endpoints',
+      'must be passed to connect() or set in RAFTD_ENDPOINTS or RAFTD_URL',
+    );
   }
-  checkKind(options);
   const label = options.label ?? hostname();
   // Accept `tls` and `auth` in the first argument too. Ignoring them would connect insecurely.
   const named: SecurityOptions & { endpoints: unknown } =
@@ -60,10 +69,15 @@ export async function connectReporting(
   const checked = checkSecurity(listed.join(), { tls, auth });
   const isLoopbackOnly = !!checked.auth && !checked.tls && !insecure && !isInsecure(environment);
   if (isLoopbackOnly) assertOnLoopback(listed.join());
-  const security = { ...checked, secretFile, isLoopbackOnly };
+  const security = { ...checked, secretFile, isLoopbackOnly, ...(url && { url }) };
   const ports = realPorts(options.logger ?? SILENT, security);
   const client = await weakly(() =>
-    checkAndConnect(ports, endpoints, { ...options, label, tls, auth }, internal),
+    checkAndConnect(
+      ports,
+      endpoints,
+      { ...options, label, tls, auth },
+      { ...internal, explainsDenials: true },
+    ),
   );
   const core = coreOf(client);
   core.setHandOverAtExit(true);

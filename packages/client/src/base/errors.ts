@@ -91,9 +91,18 @@ export class LeaseLostError extends RaftdError {
   }
 }
 
+/** How a node of 2.0.0 refuses the fields that were added with feature level 11. */
+const FROM_OLDER_NODE = /^((auth-show|range|secret|target) must have \d|action |\S*end needs )/;
+
 /** Converts an error in the protocol's format to a `RaftdError`. */
 export function fromBody(body: ErrorBody, options: RaftdErrorOptions = {}): RaftdError {
   const { code, message, details } = body;
+  if (code === 'INVALID_ARGUMENT' && FROM_OLDER_NODE.test(message))
+    return new RaftdError(
+      'FEATURE_UNAVAILABLE',
+      'a node is too old for this; upgrade all nodes',
+      options,
+    );
   // Waiting frees no room on a lease: the caller has to use another one.
   const isLeaseFull =
     code === 'CAPACITY_REACHED' && String(details['what']).endsWith('PerLeaseMax');

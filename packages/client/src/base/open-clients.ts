@@ -20,7 +20,7 @@ export function usesOtherCluster(origin: Origin): boolean {
  * address counts as the same cluster.
  */
 export function isSame(one: Origin, other: Origin): boolean {
-  if (one.process !== other.process) return false;
+  if (one.process !== other.process || (one.prefix ?? '') !== (other.prefix ?? '')) return false;
   const [id, otherId] = [one.clusterId(), other.clusterId()];
   if (id !== undefined && otherId !== undefined) return id === otherId;
   return one.addresses.some((address) => other.addresses.includes(address));

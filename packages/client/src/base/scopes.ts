@@ -15,6 +15,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 export interface Origin {
   /** An object whose identity stands for the process. The shared state is stored on it. */
   readonly process: object;
+  /** That of its namespace. Another namespace counts as another cluster. */
+  readonly prefix?: string;
   readonly addresses: readonly string[];
   clusterId(): string | undefined;
 }

@@ -24,6 +24,8 @@ export function parseEndpoints(endpoints: string | readonly string[]): readonly 
     const advice = 'for RAFTD_ENDPOINTS, use connect(undefined, options)';
     throw invalidArgument('endpoints', `must be ${forms}; ${advice}`);
   }
+  if (texts.some((text) => /raftds?:\/\//i.test(text)))
+    throw invalidArgument('endpoints', 'has a URL; put it in RAFTD_URL, or pass it as one string');
   const parts = texts.flatMap(splitEndpoints);
   if (parts.length === 0) throw invalidArgument('endpoints', 'must contain at least one address');
   const addresses = [...new Set(parts.map(parseAddress))];

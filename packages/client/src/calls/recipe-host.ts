@@ -38,6 +38,8 @@ export interface RecipeHost {
     ): AsyncIterable<readonly KeyValue[]>;
     status(options: CallOptions): Promise<ClusterStatus>;
   };
+  /** The client's namespace and a slash, or ''. */
+  readonly prefix: string;
   readonly requests: CallSender;
   readonly holdings: Holdings;
   readonly outage: OutageWarning;

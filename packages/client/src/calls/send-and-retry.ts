@@ -1,5 +1,6 @@
 import {
   type ByteString,
+  type ClientCommand,
   encodeClientCommand,
   type ErrorBody,
   refusalBody,
@@ -45,6 +46,9 @@ import type { Router } from './router.js';
 import { SeenRevision } from './seen-revision.js';
 import { Sessions } from './sessions.js';
 import { WriteQueue } from './write-queue.js';
+import { withJoinedDeletes } from '../namespace/inward.js';
+import { fullCommand } from '../namespace/outward.js';
+import { commandNeeds, type Need, needsOf, throwExplained, type Uses } from './denials.js';
 
 export interface RequestsOptions extends CoreOptions {
   readonly nextRequestId: () => number;
@@ -435,13 +439,15 @@ export class Requests implements CallOwner, CallSender {
   #sendCommand(call: Call, connection: Connection, after?: number): void {
     const { body, session, sequence, requestId } = call;
     if (body.type !== 'command' || session === undefined) return;
-    const { command, lane } = body;
+    const { lane } = body;
     const otherSession = this.#sessions.ids[lane === 'data' ? 'control' : 'data'];
     const place = after === undefined ? undefined : { after, otherSession };
     if (call.repeatCommand(place)) return void this.#send(call, connection);
     const { id, openedAtMs } = session;
     const stamp = { session: id, openedAtMs, sequence, mark: this.#writes.lowestUnanswered };
     try {
+      const { prefix } = this.#options;
+      const command = prefix ? fullCommand(prefix, body.command) : body.command;
       const payload = encodeClientCommand(stamp, command);
       const tooLarge = sizeError(payload.length);
       if (tooLarge !== undefined) throw tooLarge;
@@ -470,6 +476,8 @@ export class Requests implements CallOwner, CallSender {
     const { result } = body;
     if (result.type !== 'refused') {
       this.#noteApplied(call);
+      if (this.#options.prefix && call.body.type === 'command')
+        return this.#succeed(call, withJoinedDeletes(call.body.command, result));
       return this.#succeed(call, result);
     }
     if (result.refusal.code === 'SESSION_EXPIRED' && call.session !== undefined) {
@@ -578,7 +586,21 @@ export class Requests implements CallOwner, CallSender {
   #fail(call: Call, error: unknown): void {
     if (call.settled) return;
     this.#settle(call);
-    call.reject(error);
+    if (!this.#options.explainsDenials || Object(error).code !== 'PERMISSION_DENIED')
+      return call.reject(error);
+    const { request, body } = call;
+    const read = body.type === 'query' && body.query.type === 'range' ? [body.query] : [];
+    const needs =
+      request?.type === 'command' ? commandNeeds(request.logged.command as ClientCommand) : [];
+    this.explain(error, { read }, needs).catch(call.reject);
+  }
+
+  /** Throws `error`. If it is a denial, it first adds what the user lacks of these permissions. */
+  async explain(error: unknown, uses: Uses, needs: readonly Need[] = []): Promise<never> {
+    const { explainsDenials, prefix } = this.#options;
+    // An application must not be advised to become an administrator.
+    if (!explainsDenials || (prefix && Object(error).details?.lacking === 'admin')) throw error;
+    return throwExplained(this, error, () => [...needsOf(prefix, uses), ...needs]);
   }
 
   /** Marks the call as settled, and removes it from all queues and connections. */

@@ -79,3 +79,16 @@ export async function administer<T extends AdministrationAnswer['type']>(
   if (answer.type !== type) throw mismatch(type, answer.type);
   return answer as Of<AdministrationAnswer, T>;
 }
+
+/** Reads the users and roles. A node of 2.0.0 refuses `details`, and has none. */
+export async function showAuth(
+  caller: CallSender,
+  options: CallOptions,
+): Promise<Of<QueryResult, 'auth-show'>> {
+  return query(caller, 'auth-show', { type: 'auth-show', details: true }, options).catch(
+    (error) => {
+      if (!(error instanceof RaftdError) || error.code !== 'FEATURE_UNAVAILABLE') throw error;
+      return query(caller, 'auth-show', { type: 'auth-show' }, options);
+    },
+  );
+}

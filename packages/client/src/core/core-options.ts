@@ -32,6 +32,10 @@ export interface CoreOptions {
   readonly threadRenews: 'all' | 'attempts';
   readonly blockedMaxMs: number;
   readonly label: string;
+  /** The namespace and a slash. Empty without a namespace. */
+  readonly prefix: string;
+  /** Whether a denied call reads the user's roles, to say what it lacks. */
+  readonly explainsDenials?: boolean | undefined;
   /** Whether `connect` returns without waiting for a connection. */
   readonly background?: boolean | undefined;
   /** Accepts endpoints of several clusters. Set by the tools that report or repair that. */
@@ -52,4 +56,5 @@ export const DEFAULT_CORE_OPTIONS: CoreOptions = {
   threadRenews: 'attempts',
   blockedMaxMs: 3_600_000,
   label: 'client',
+  prefix: '',
 };

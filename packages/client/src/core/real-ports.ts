@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
-import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
+import { DEFAULT_WIRE_LIMITS, type ErrorBody } from '@raftd/protocol';
 import { startKeeper } from '../keep-alive-thread/start-worker.js';
 import { endProcess } from '../process/own-process.js';
 import {
@@ -26,6 +26,7 @@ import {
   type TlsDialer,
 } from '@raftd/transport';
 import { invalidArgument } from '../base/errors.js';
+import { urlReader } from './url-settings.js';
 
 export interface RealPorts extends ClientPorts {
   /** Undefined without TLS. */
@@ -40,16 +41,19 @@ export function realPorts(logger: Logger, security: Security = {}): RealPorts {
   }
   const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
   const log = guardedLogger(clock, logger);
-  const { tls, auth, secretFile, isLoopbackOnly } = security;
-  const secure = tls && realTls(tls, log);
-  const anywhere = dialWith(secure?.dialer);
+  const { tls, auth, secretFile, isLoopbackOnly, url } = security;
+  const readUrl = url?.path === undefined ? undefined : urlReader(security, log);
+  const secure = tls && realTls(() => ({ ...tls, ...readUrl?.().tls }), log);
+  const anywhere = dialWith(secure?.dialer, url !== undefined);
+  const readAuth = auth && credentialsReader(auth, secretFile, log);
+  const login = readAuth && (readUrl && !secretFile ? () => readUrl().auth ?? auth : readAuth);
   const dial = isLoopbackOnly ? onlyOnLoopback(anywhere, TIMERS) : anywhere;
   return {
     clock,
     timers: { ...TIMERS, shared: new SharedTimers() },
     random: Math.random,
     randomId,
-    dial: auth ? withCredentials(dial, credentialsReader(auth, secretFile, log)) : dial,
+    dial: login ? withCredentials(dial, login) : dial,
     certificates: secure?.certificates,
     hashes,
     log,
@@ -90,10 +94,13 @@ const TIMERS: Timers = {
  * connection's timers do not.
  */
 const dialWith =
-  (tls: TlsDialer | undefined): Dial =>
-  (options) =>
+  (tls: TlsDialer | undefined, hasUrl: boolean): Dial =>
+  ({ handlers, ...options }) =>
     dialClient({
       ...options,
+      handlers: hasUrl
+        ? { ...handlers, onClose: (it) => handlers.onClose(withUrlAdvice(it)) }
+        : handlers,
       tls,
       limits: DEFAULT_WIRE_LIMITS,
       settings: DEFAULT_TRANSPORT_SETTINGS,
@@ -103,3 +110,8 @@ const dialWith =
         defer: (callback) => TIMERS.defer(callback),
       },
     });
+
+function withUrlAdvice(error: ErrorBody): ErrorBody {
+  const advice = 'if the secret was replaced, get a new URL with "raftctl app url"';
+  return { ...error, message: error.message.replace('check --tls-ca', advice) };
+}

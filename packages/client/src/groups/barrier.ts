@@ -96,7 +96,8 @@ export class Barrier {
       return new Entered(core, prefix, membership, present);
     } catch (error) {
       if (membership !== undefined) core.background(membership.leave());
-      throw core.closing.aborted ? core.closing.reason : error;
+      if (core.closing.aborted) throw core.closing.reason;
+      return await core.requests.explain(error, { keys: prefix });
     } finally {
       await states?.return();
       stop.unlink();

@@ -18,7 +18,16 @@ import { forLeases } from '../leases/instances.js';
 import { revoke } from '../leases/lease-commands.js';
 import { type Guarded, readGuard, toGuards } from './guards.js';
 import { KeyValue } from './key-value.js';
-import { type ByteRange, type Bytes, type KeyRange, toKey, toRange, toValue } from './keys.js';
+import {
+  type ByteRange,
+  type Bytes,
+  type KeyRange,
+  toKey,
+  toRange,
+  toSingleRange,
+  toValue,
+} from './keys.js';
+import { splitAtRoots } from '../namespace/names.js';
 
 /** A lease, or its id. */
 export type LeaseRef = string | { readonly id: string };
@@ -136,8 +145,18 @@ export async function deletePart(
   call: SubmitOptions,
 ): Promise<DeleteRangeResult> {
   const asked = dataCommand({ type: 'delete-range', ...bounds, guards });
-  const { revision, deleted, more } = await command(caller, 'delete-range', asked, call);
-  return { revision, deleted, more };
+  try {
+    const { revision, deleted, more } = await command(caller, 'delete-range', asked, call);
+    return { revision, deleted, more };
+  } catch (error) {
+    // In a namespace, a range of several parts is deleted in a transaction, which has this limit.
+    if (!(error instanceof RaftdError) || error.details['field'] !== 'keysPerEntryMax') throw error;
+    for (const part of splitAtRoots(bounds)) {
+      const done = await deletePart(caller, part, guards, call);
+      if (done.deleted > 0) return { ...done, more: true };
+    }
+    return deletePart(caller, bounds, guards, call);
+  }
 }
 
 export function toDeletedRange(range: KeyRange): ByteRange {
@@ -172,7 +191,7 @@ export async function put(
   if (asked.lease !== undefined) throw invalidArgument('ttlMs', 'cannot be combined with lease');
   return await withTtl(core, asked.key, ttlMs, options, (lease, call) =>
     write(core.requests, { ...asked, lease }, call),
-  );
+  ).catch((error: unknown) => core.requests.explain(error, { write: [toSingleRange(key)] }));
 }
 
 async function putAlways(

@@ -49,6 +49,8 @@ export interface SecretFile {
 export interface Security extends SecurityOptions {
   /** Where the secret in `auth` came from, so that it can be read again. */
   readonly secretFile?: SecretFile | undefined;
+  /** Set if the settings came from a URL. `path` is its file, if it has one. */
+  readonly url?: { readonly path?: string | undefined; readonly namespace?: string | undefined };
   /** Set if `auth` would be sent in plain text, and the user has not allowed that. */
   readonly isLoopbackOnly?: boolean;
 }

@@ -16,13 +16,13 @@ import type { Certificates, TlsOptions } from './options.js';
  * unusable at first. If they become unusable later, the previous certificates stay in use.
  */
 export function realTls(
-  options: TlsOptions,
+  read: () => TlsOptions,
   log: Logger,
 ): { readonly dialer: TlsDialer; readonly certificates: Certificates } {
   let loaded: LoadedCertificates | undefined;
   const context = (): LoadedCertificates['context'] => {
     try {
-      const pems = readPems(options);
+      const pems = readPems(read());
       if (loaded === undefined || !isSamePems(pems, loaded.pems)) loaded = loadCertificates(pems);
     } catch (error) {
       if (!(error instanceof CertificateError)) throw error;
@@ -36,6 +36,7 @@ export function realTls(
     return loaded.context;
   };
   context();
+  const options = read();
   return {
     dialer: new TlsDialer({ context, servername: options.servername, optional: options.optional }),
     certificates: { validity: () => loaded && certificateValidity(loaded), reload: context },

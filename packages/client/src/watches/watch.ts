@@ -100,7 +100,11 @@ export function watch(
         const { revision, events } = changes;
         if (progress && events.length === 0) sink.push({ type: 'progress', revision });
       },
-      onFailed: (error) => sink.end({ error }),
+      onFailed: (error) => {
+        const end = (): void => sink.end({ error });
+        if (error.code !== 'PERMISSION_DENIED') return end();
+        core.requests.explain(error, { read: [target] }).catch(end);
+      },
     };
     return new WatchStream(core, target, fromRevision, handlers, view);
   });

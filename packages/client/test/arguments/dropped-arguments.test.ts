@@ -63,7 +63,7 @@ const CALLS = {
   },
   auth: {
     ...only('status', 'enable', 'disable'),
-    ...named('removeUser', 'createToken', 'removeRole'),
+    ...named('removeUser', 'createToken', 'addApp', 'removeRole'),
     addUser: [{ name: 'u' }, O],
     grantRoles: ['u', [], O],
     revokeRoles: ['u', [], O],

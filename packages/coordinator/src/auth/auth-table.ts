@@ -1,6 +1,7 @@
 import { OVERHEAD_BYTES } from '../state/sizes.js';
 import type { AuthRecord, Principal, RoleRecord, Secret, UserRecord } from './records.js';
 import { Rights } from './rights.js';
+import { isForOneElection } from './records.js';
 
 export const ADMIN_ROLE: RoleRecord = {
   name: 'admin',
@@ -50,15 +51,20 @@ export class AuthTable {
 
   /**
    * The users and roles visible to a caller, without secret hashes. A non-administrator sees only
-   * its own user and roles.
+   * its own user and roles. Without `details`, it omits what a client of 2.0.0 cannot decode.
    */
-  shownTo(rights: Rights | undefined): AuthRecord {
+  shownTo(rights: Rights | undefined, details = false): AuthRecord {
+    const hidden = { digest: '', ...(!details && { label: undefined, createdAtMs: undefined }) };
     const seesAll = rights === undefined || rights.isAdmin;
     const users = this.record.users
       .filter(({ name }) => seesAll || name === rights.user)
-      .map((user) => ({ ...user, secrets: user.secrets.map((one) => ({ ...one, digest: '' })) }));
+      .map((user) => ({ ...user, secrets: user.secrets.map((one) => ({ ...one, ...hidden })) }));
     const roles = seesAll ? [...this.roles.values()] : users.flatMap((user) => this.#rolesOf(user));
-    return { enabled: this.record.enabled, users, roles };
+    const shown = roles.map(({ name, permissions }) => ({
+      name,
+      permissions: permissions.filter((it) => details || !isForOneElection(it)),
+    }));
+    return { enabled: this.record.enabled, users, roles: shown };
   }
 
   #rolesOf(user: UserRecord): readonly RoleRecord[] {
@@ -70,7 +76,9 @@ export class AuthTable {
 export function authBytes({ users, roles }: AuthRecord): number {
   const texts = [
     ...users.flatMap((user) => [user.name, ...user.roles]),
-    ...users.flatMap((user) => user.secrets.map(({ id, digest }) => id + digest)),
+    ...users.flatMap((user) =>
+      user.secrets.map(({ id, digest, label = '' }) => id + digest + label),
+    ),
     ...roles.flatMap((role) => [
       role.name,
       ...role.permissions.map(({ prefix, end = '' }) => prefix + end),

@@ -1,6 +1,6 @@
 import { invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
-import { AUTH_BYTES_MAX } from '../settings.js';
+import { APPS_FROM_LEVEL, AUTH_BYTES_MAX } from '../settings.js';
 import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import { ADMIN_ROLE, AuthTable } from './auth-table.js';
@@ -23,7 +23,10 @@ export function isAuthName(name: string): boolean {
  * authentication on without an administrator.
  */
 export function onAuthChange(state: State, entry: Entry, change: AuthChange): CommandResult {
-  const changed = changeOf(state.auth, entry.user, change);
+  const isDated = change.secret?.kind === 'token' && state.featureLevel >= APPS_FROM_LEVEL;
+  const createdAtMs = Math.max(0, Math.floor(entry.timeMs + state.wallOffsetMs));
+  const secret = isDated ? { ...change.secret, createdAtMs } : change.secret;
+  const changed = changeOf(state.auth, entry.user, { ...change, secret });
   if ('code' in changed) return refused(changed);
   const table = new AuthTable({ ...state.auth.record, ...changed });
   if (table.bytes > AUTH_BYTES_MAX) {
@@ -66,6 +69,13 @@ function changeOf(table: AuthTable, sender: string | undefined, change: AuthChan
     case 'role-set-keys':
     case 'role-unset-keys':
       return changeRole(table, change);
+    case 'app-add': {
+      const role = changeRole(table, { ...change, action: 'role-add' });
+      if ('code' in role) return role;
+      const withRole = new AuthTable({ ...table.record, ...role });
+      const user = changeUser(withRole, { ...change, action: 'user-add', roles: [change.name] });
+      return 'code' in user ? user : { ...role, ...user };
+    }
   }
 }
 

@@ -11,8 +11,8 @@ export interface Permission {
   /** A key prefix (as a `ByteString`) or election name prefix. Empty for other accesses. */
   readonly prefix: string;
   /**
-   * Only for `read` and `write`. If set, `prefix` is instead the first key of a range that ends
-   * before this key. As in etcd, `''` means only the first key, and `'\0'` means no upper bound.
+   * If set, `prefix` is instead the first key of a range that ends before this key. As in etcd,
+   * `''` means only the first key, and `'\0'` means no upper bound. An election can have only `''`.
    */
   readonly end?: string;
 }
@@ -29,6 +29,9 @@ export interface Secret {
   readonly kind: 'password' | 'token';
   /** The hash of the password or token. It is empty in query results. */
   readonly digest: string;
+  readonly label?: string | undefined;
+  /** When a token was created, in Unix milliseconds. The state machine sets it. */
+  readonly createdAtMs?: number | undefined;
 }
 
 export interface UserRecord {
@@ -69,7 +72,9 @@ export type AuthAction =
   /** Replaces a role's `read` and `write` permissions for the same keys as the given ones. */
   | 'role-set-keys'
   /** Removes a role's `read` and `write` permissions for the same keys as the given ones. */
-  | 'role-unset-keys';
+  | 'role-unset-keys'
+  /** Adds a role, and a user of the same name who has it. */
+  | 'app-add';
 
 /** Changes a user or role, or turns authentication on or off. Unused fields are empty. */
 export interface AuthChange {
@@ -87,3 +92,8 @@ export interface AuthChange {
  * another user.
  */
 export type Lacking = Access | 'lease' | 'session' | 'grant';
+
+/** Whether the permission is for exactly one election. */
+export function isForOneElection({ access, end }: Permission): boolean {
+  return end !== undefined && access !== 'read' && access !== 'write';
+}

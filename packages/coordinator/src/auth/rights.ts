@@ -1,5 +1,6 @@
 import type { Refusal } from '../commands/results.js';
 import type { Access, Lacking, Permission } from './records.js';
+import { isForOneElection } from './records.js';
 
 /**
  * A PERMISSION_DENIED error includes at most this many bytes of the key, because the error is
@@ -19,6 +20,8 @@ export class Rights {
   readonly isAdmin: boolean;
   /** For each access, the granted prefixes, sorted and without overlaps. */
   readonly #prefixes = new Map<Access, string[]>();
+  /** For each access, the elections that were granted by their whole name. */
+  readonly #names = new Map<Access, Set<string>>();
   /** The keys that may be read or written, as sorted ranges that neither overlap nor touch. */
   readonly #keys: Partial<Record<Access, readonly Span[]>>;
 
@@ -27,7 +30,7 @@ export class Rights {
     this.isAdmin = permissions.some(({ access }) => access === 'admin');
     const observed = permissions
       .filter(({ access }) => access === 'campaign' || access === 'operate')
-      .map(({ prefix }): Permission => ({ access: 'observe', prefix }));
+      .map((it): Permission => ({ ...it, access: 'observe' }));
     const sorted = [...permissions, ...observed].sort((a, b) => (a.prefix < b.prefix ? -1 : 1));
     for (const { access, prefix } of sorted.filter(({ end }) => end === undefined)) {
       const prefixes = this.#prefixes.get(access) ?? [];
@@ -35,6 +38,8 @@ export class Rights {
       if (last === undefined || !prefix.startsWith(last)) prefixes.push(prefix);
       this.#prefixes.set(access, prefixes);
     }
+    for (const { access, prefix } of sorted.filter(isForOneElection))
+      this.#names.set(access, (this.#names.get(access) ?? new Set<string>()).add(prefix));
     const keys = (wanted: Access): readonly Span[] =>
       joined(sorted.filter(({ access }) => access === wanted).map(spanOf));
     this.#keys = { read: keys('read'), write: keys('write') };
@@ -47,16 +52,24 @@ export class Rights {
 
   /** Whether the user has this access to any name. */
   hasAny(access: Access): boolean {
+    if (this.#names.has(access)) return true;
     return this.prefixes(access).length > 0 || (this.#keys[access]?.length ?? 0) > 0;
   }
 
-  /**
-   * Whether the user has this access to `name`. Access to an election name implies access to all
-   * names that start with it. Access to a key does not, so use `checkRange` for several keys.
-   */
+  /** The elections for which the user has this access by their whole name. */
+  names(access: Access): Iterable<string> {
+    return this.#names.get(access) ?? [];
+  }
+
+  /** Whether the user has this access to `name`. For several, see `checkRange` and `hasAll`. */
   has(access: Access, name = ''): boolean {
     if (this.#keys[access] !== undefined)
       return this.isAdmin || this.#spanAt(access, name) !== undefined;
+    return this.hasAll(access, name) || this.#names.get(access)?.has(name) === true;
+  }
+
+  /** Whether the user has this access to all elections whose names start with `name`. */
+  hasAll(access: Access, name: string): boolean {
     return this.prefixes(access).some((prefix) => name.startsWith(prefix));
   }
 

@@ -39,7 +39,12 @@ export function answerQuery(
   const rights = auth.record.enabled ? auth.rightsOf(principal) : undefined;
   switch (query.type) {
     case 'auth-show':
-      return { type: 'auth-show', revision, user: principal?.user, auth: auth.shownTo(rights) };
+      return {
+        type: 'auth-show',
+        revision,
+        user: principal?.user,
+        auth: auth.shownTo(rights, query.details),
+      };
     case 'get':
       return { type: 'get', revision, record: state.keys.get(query.key) };
     case 'range':
@@ -86,19 +91,21 @@ export function answerQuery(
  * that they are read at the same revision.
  */
 function page(state: State, cursors: Cursors, keys: KeyTable, from: Position): QueryResult {
-  const { revision, end } = from;
+  const { revision, others = [] } = from;
   const limit = itemLimit(from.limit);
   const records: KeyRecord[] = [];
   let bytes = 0;
-  for (const [key, record] of keys.entries(from.start)) {
-    if (end !== undefined && key >= end) break;
-    if (records.length >= limit || bytes >= PAGE_BYTES_MAX) {
-      cursors.pin(revision, keys, state.clusterTimeMs);
-      const cursor = formatCursor({ revision, start: key, end, limit });
-      return { type: 'range', revision, records, cursor };
+  for (const [at, { start, end }] of [from, ...others].entries()) {
+    for (const [key, record] of keys.entries(start)) {
+      if (end !== undefined && key >= end) break;
+      if (records.length >= limit || bytes >= PAGE_BYTES_MAX) {
+        cursors.pin(revision, keys, state.clusterTimeMs);
+        const cursor = formatCursor({ revision, start: key, end, limit, others: others.slice(at) });
+        return { type: 'range', revision, records, cursor };
+      }
+      records.push(record);
+      bytes += recordBytes(record);
     }
-    records.push(record);
-    bytes += recordBytes(record);
   }
   return { type: 'range', revision, records, cursor: undefined };
 }
@@ -157,7 +164,9 @@ function listElections(
   query: Extract<Query, { readonly type: 'election-list' }>,
   rights: Rights | undefined,
 ): { readonly elections: readonly ElectionRecord[]; readonly more: boolean } {
-  const listed = electionsAfter(state, listedPrefixes(rights, query.prefix), query.after);
+  const listed = electionsAfter(state, listedPrefixes(rights, query.prefix), query.after).filter(
+    ({ name }) => rights?.has('observe', name) ?? true,
+  );
   const { items, more } = firstPage(listed, query.limit, (election) => {
     const record = electionRecord(election);
     return { record, bytes: electionRecordBytes(record) };

@@ -1,6 +1,6 @@
 import { QueueMap } from '@raftd/queues';
 import type { KeyTable } from '../state/state.js';
-import type { ByteString, Revision } from '../types.js';
+import type { ByteString, KeySpan, Revision } from '../types.js';
 
 /**
  * The maximum number of old revisions kept for paginated reads. The least recently used is dropped
@@ -20,6 +20,7 @@ export interface Position {
   readonly start: ByteString;
   readonly end: ByteString | undefined;
   readonly limit: number;
+  readonly others?: readonly KeySpan[] | undefined;
 }
 
 /** The keys as of one revision, and the cluster time at which a read last used them. */
@@ -82,17 +83,25 @@ export class Cursors {
   }
 }
 
-/** Encodes a position as an opaque string, no longer than two keys plus 64 characters. */
-export function formatCursor({ revision, start, end, limit }: Position): string {
-  const head = `${revision}.${limit}.${start.length}.${start}`;
+const toHex = (key: string): string => Buffer.from(key, 'latin1').toString('hex');
+const fromHex = (hex = ''): ByteString => Buffer.from(hex, 'hex').toString('latin1') as ByteString;
+
+/** Encodes a position as an opaque string: `others`, and at most two keys and 64 characters. */
+export function formatCursor({ revision, start, end, limit, others = [] }: Position): string {
+  const later = others.map((it) => `${toHex(it.start)}-${toHex(it.end)},`).join('');
+  const head = `${later}${revision}.${limit}.${start.length}.${start}`;
   return end === undefined ? head : `${head}-${end}`;
 }
 
 /** Decodes the result of `formatCursor`. Returns undefined if the cursor is malformed. */
 export function parseCursor(cursor: string): Position | undefined {
-  const match = /^(\d{1,16})\.(\d{1,16})\.(\d{1,16})\./.exec(cursor);
+  const match = /^((?:[\da-f]*-[\da-f]*,){0,8})(\d{1,16})\.(\d{1,16})\.(\d{1,16})\./.exec(cursor);
   if (match === null) return undefined;
-  const [head, revision, limit, length] = match;
+  const [head, later = '', revision, limit, length] = match;
+  const others = later
+    .split(',')
+    .slice(0, -1)
+    .map((it) => it.split('-'));
   const start = cursor.slice(head.length, head.length + Number(length));
   const rest = cursor.slice(head.length + Number(length));
   if (start.length !== Number(length) || !(rest === '' || rest.startsWith('-'))) return undefined;
@@ -101,5 +110,8 @@ export function parseCursor(cursor: string): Position | undefined {
     start: start as ByteString,
     end: rest === '' ? undefined : (rest.slice(1) as ByteString),
     limit: Number(limit),
+    ...(later && {
+      others: others.map(([from, to]) => ({ start: fromHex(from), end: fromHex(to) })),
+    }),
   };
 }

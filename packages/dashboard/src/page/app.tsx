@@ -2,6 +2,7 @@ import type { ComponentChildren, RefObject, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ClusterView, JobPage, RecoveryPauses } from '../api.js';
 import { Activity, RecentActivity } from './activity.js';
+import { AppChoice } from './app-choice.js';
 import { Election, Elections } from './elections.js';
 import { Health, type HealthSources } from './health.js';
 import { Job } from './job.js';
@@ -49,6 +50,7 @@ export function App(props: { aside?: ComponentChildren; skip?: ComponentChildren
             </a>
           ))}
         </nav>
+        <AppChoice />
         <span class="source muted">
           {cluster.data && `Cluster ${cluster.data.name}, node ${cluster.data.node}`}
         </span>

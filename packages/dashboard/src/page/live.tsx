@@ -6,6 +6,9 @@ const TIMEOUT_MS = 4_000;
 /** Delays the first request, so that typing does not start a search for each character. */
 const DEBOUNCE_MS = 120;
 
+/** The only application that the page shows, or ''. */
+export const SHOWN_APP: string = new URLSearchParams(location.search).get('app') ?? '';
+
 /** The state of a route that `useLive` polls. */
 export interface Live<Data> {
   /** The latest successful response. It is kept if later requests fail. */
@@ -61,7 +64,8 @@ export function useLive<Data>(
 ): Live<Data> {
   const [live, setLive] = useState<Live<Data> & { readonly path?: string }>({});
   const isHidden = useIsHidden();
-  const path = `api/${route}?${new URLSearchParams(parameters)}`;
+  const query = new URLSearchParams(SHOWN_APP ? { ...parameters, app: SHOWN_APP } : parameters);
+  const path = `api/${route}?${query}`;
   useEffect(() => {
     let isCurrent = true;
     const poll = async (): Promise<void> => {

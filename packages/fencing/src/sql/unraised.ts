@@ -49,7 +49,8 @@ export async function refuseUnraised(
 
 /** Returns the cause and the remedy, if the next holder would be refused too. */
 function lastingCause(lock: string, view: GrantView, raiser: Raiser): string | undefined {
-  if (view.usesOtherCluster()) return `This process has clients of several clusters: ${RAISE}`;
+  if (view.usesOtherCluster())
+    return `This process has clients of several clusters or namespaces: ${RAISE}`;
   if (inProcess.names.placesOf([lock]).length === 0) {
     return `This process has not called protect() for the name: do so at its start, or ${RAISE}`;
   }

@@ -6,12 +6,19 @@ export function jobCommand(action: string, name: string, ...rest: readonly strin
   return commandLine(`job ${action}`, name, ...rest);
 }
 
-/** Like `jobCommand`, for any command of `raftctl` that takes a name. */
+export function shellWord(text: string): string {
+  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
+/**
+ * Like `jobCommand`, for any command of `raftctl` that takes a name. `name` is the cluster's. One
+ * with a slash can be in a namespace, so the command then says that it is the full name.
+ */
 export function commandLine(command: string, name: string, ...rest: readonly string[]): string {
-  const quoted = /^[\w./:@-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`;
+  const quoted = shellWord(name);
   const isFlag = (word: string): boolean => word.startsWith('--');
   const words = name.startsWith('-')
     ? [...rest.filter(isFlag), '--', quoted, ...rest.filter((word) => !isFlag(word))]
     : [quoted, ...rest];
-  return ['raftctl', command, ...words].join(' ');
+  return [name.includes('/') ? 'raftctl --namespace=/' : 'raftctl', command, ...words].join(' ');
 }

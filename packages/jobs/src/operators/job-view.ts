@@ -193,8 +193,8 @@ export class JobView {
     return this.isAhead(tickMs) ? 'owed' : 'unknown';
   }
 
-  status(): JobStatus {
-    return jobStatus(this.name, this.record, this.election, this.nowMs, this.requests);
+  status(prefix = ''): JobStatus {
+    return jobStatus(this.name, this.record, this.election, this.nowMs, this.requests, prefix);
   }
 
   /**

@@ -91,13 +91,17 @@ export interface JobElection {
   readonly paused: boolean;
 }
 
-/** Computes a job's status. `election` is undefined if the user may not observe it. */
+/**
+ * Computes a job's status. `election` is undefined if the user may not observe it. `prefix` is that
+ * of the job's namespace, for the commands in `problem`.
+ */
 export function jobStatus(
   name: string,
   record: JobRecord,
   election: JobElection | undefined,
   nowMs: number,
   requests: readonly JobRequest[] = [],
+  prefix = '',
 ): JobStatus {
   const { completed, failed, duplicateAttempts, description, nextMs, schedules = [] } = record;
   const open = openRun(record, election);
@@ -141,7 +145,15 @@ export function jobStatus(
   const isBusy = running !== undefined || (isNewLeader && record.attempt > 0);
   const isNameTaken = isNewLeader && record.written === undefined && !hasStarted(record);
   const text = (tickMs: number): string => tickText(schedules, tickMs);
-  const situation = { name, nowMs, isNewLeader, isBusy, isNameTaken, gap: record.gap, text };
+  const situation = {
+    name: prefix + name,
+    nowMs,
+    isNewLeader,
+    isBusy,
+    isNameTaken,
+    gap: record.gap,
+    text,
+  };
   const [found, why] = diagnose(facts, situation);
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
   const late = isOverdue

@@ -99,8 +99,9 @@ export function electionDetail(query: ListQuery, name: string): ElectionDetail |
 }
 
 /** Counts the elections that a recovery has paused, and lists the first ones. */
-export async function listRecoveryPauses({ state, viewer }: ListQuery): Promise<RecoveryPauses> {
-  const paused = await pausedByRecovery(state);
+export async function listRecoveryPauses(query: ListQuery): Promise<RecoveryPauses> {
+  const { state, viewer, app } = query;
+  const paused = (await pausedByRecovery(state)).filter((it) => !app || it.startsWith(`${app}/`));
   const names = paused.filter((name) => mayObserve(viewer, name)).slice(0, PAUSES_SHOWN);
   const rows = names.map((name) => ({
     name,

@@ -47,6 +47,7 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
   const all = { failing: 0, hasUnread: false, hasUnobserved: false };
   const found = await scanJobs(state, { from: '', limit: Number.POSITIVE_INFINITY }, (job) => {
     const { name, key, record } = job;
+    if (query.app && !name.startsWith(`${query.app}/`)) return undefined;
     // Before the search, whose result must not depend on a name that the viewer may not see.
     const mayRead = viewer.may({ type: 'get', key });
     all.hasUnread ||= !mayRead;

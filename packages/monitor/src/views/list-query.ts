@@ -17,6 +17,8 @@ export function remainingMsOf({ state, unloggedMs }: TimedState, expiresAtMs: nu
 /** A dashboard request for one page of a list. */
 export interface ListQuery extends TimedState {
   readonly viewer: Viewer;
+  /** The only application to show. `viewer` sees nothing else then. */
+  readonly app?: string;
   readonly search: string;
   /** Where the page starts: the `next` value of the previous page, or empty for the first. */
   readonly from: string;

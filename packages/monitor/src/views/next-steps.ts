@@ -15,8 +15,8 @@ export function pauseOf(state: State, name: string, of: 'election' | 'job'): Pau
     { to: 'Read its checkpoint', command: commandLine('get', `checkpoint/${name}`) },
     {
       to:
-        'Correct that key with raftctl put, unless the steps since the backup are safe to ' +
-        'repeat. Then resume it',
+        'Correct that key with raftctl --namespace=/ put, unless the steps since the backup are ' +
+        'safe to repeat. Then resume it',
       command,
     },
   ];

@@ -10,8 +10,10 @@ import type { RaftdSettings } from '../settings/settings.js';
  */
 function connectNode(
   { endpoints, settings, certificates }: Cluster,
-  options: ConnectOptions = {},
+  asked: ConnectOptions = {},
 ): Promise<Client> {
+  // An embedded node must not use its service's RAFTD_URL.
+  const options = { ...asked, namespace: '/' };
   // The node's own rules decide what to do about another cluster among its peers.
   const internal = { allowsOtherClusters: true, insecure: settings.insecure };
   if (certificates === undefined)

@@ -1,4 +1,11 @@
-import type { Compare, CompareOperator, Guard, LeaseId, Operation } from '@raftd/coordinator';
+import type {
+  Compare,
+  CompareOperator,
+  Guard,
+  KeySpan,
+  LeaseId,
+  Operation,
+} from '@raftd/coordinator';
 import { assertNever } from '../assert.js';
 import { bytesOf } from '../wire/byte-string.js';
 import { exceeded, invalid } from '../wire/decoded.js';
@@ -138,4 +145,17 @@ export function readBranches(
     success: list(success, 'success', limits.txnOperationsMax, read),
     failure: list(failure, 'failure', limits.txnOperationsMax, read),
   };
+}
+
+/** The further ranges of a read or watch, as an optional last field. */
+export function packOthers(others: readonly KeySpan[] | undefined): readonly unknown[] {
+  return others ? [others.flatMap(({ start, end }) => [bytesOf(start), bytesOf(end)])] : [];
+}
+
+export function readOthers(value: unknown, limits: WireLimits): { others?: readonly KeySpan[] } {
+  if (value === undefined) return {};
+  const edges = list(value, 'others', 16, (it) => bound(it, 'others', limits.keyBytesMax));
+  if (edges.length % 2 > 0) throw invalid('others', 'must have an end for each start');
+  const ends = edges.filter((_, at) => at % 2 > 0);
+  return { others: ends.map((end, at) => ({ start: edges[2 * at] ?? end, end })) };
 }

@@ -16,7 +16,7 @@ import {
 import { boundBytesMax, type WireLimits } from '../wire/limits.js';
 import { QUERY } from '../wire/tags.js';
 import { packEtcdTxn, readEtcdTxn } from './etcd.js';
-import { leaseId } from './operations.js';
+import { leaseId, packOthers, readOthers } from './operations.js';
 
 export function packQuery(query: Query): readonly unknown[] {
   const tag = QUERY[query.type];
@@ -25,12 +25,12 @@ export function packQuery(query: Query): readonly unknown[] {
       return [tag, bytesOf(query.key)];
     case 'range': {
       const end = query.end === undefined ? undefined : bytesOf(query.end);
-      return [tag, bytesOf(query.start), end, query.limit];
+      return [tag, bytesOf(query.start), end, query.limit, ...packOthers(query.others)];
     }
     case 'range-next':
       return [tag, query.cursor];
     case 'auth-show':
-      return [tag];
+      return query.details ? [tag, true] : [tag];
     case 'etcd-read':
       return [tag, packEtcdTxn(query.txn)];
     case 'etcd-status':
@@ -64,6 +64,7 @@ export function readQuery(value: unknown, limits: WireLimits): Query {
     case QUERY['range-next']:
       return readKeyQuery(fields, limits);
     case QUERY['auth-show']:
+      if (fields.length === 2) return { type: 'auth-show', details: flag(fields[1], 'details') };
       expectLength(fields, 'auth-show', 1);
       return { type: 'auth-show' };
     case QUERY['etcd-read']:
@@ -100,12 +101,13 @@ function readKeyQuery(fields: readonly unknown[], limits: WireLimits): Query {
       expectLength(fields, 'get', 2);
       return { type: 'get', key: key(fields[1], 'key', keyBytesMax) };
     case QUERY.range:
-      expectLength(fields, 'range', 4);
+      if (fields.length !== 5) expectLength(fields, 'range', 4);
       return {
         type: 'range',
         start: bound(fields[1], 'start', keyBytesMax),
         end: optional(fields[2], (end) => bound(end, 'end', keyBytesMax)),
         limit: atMost(fields[3], 'limit', limits.rangeLimitMax),
+        ...readOthers(fields[4], limits),
       };
     default:
       expectLength(fields, 'range-next', 2);

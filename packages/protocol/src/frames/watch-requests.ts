@@ -16,6 +16,7 @@ import {
 import { boundBytesMax, type WireLimits } from '../wire/limits.js';
 import { WATCH_TARGET } from '../wire/tags.js';
 import type { WatchTarget, WatchView } from './frames.js';
+import { packOthers, readOthers } from '../commands/operations.js';
 
 const ONLY = ['put', 'delete'] as const;
 
@@ -40,7 +41,7 @@ export function packTarget(target: WatchTarget): readonly unknown[] {
   switch (target.type) {
     case 'range': {
       const end = target.end === undefined ? undefined : bytesOf(target.end);
-      return [tag, bytesOf(target.start), end];
+      return [tag, bytesOf(target.start), end, ...packOthers(target.others)];
     }
     case 'election':
       return [tag, target.election];
@@ -59,11 +60,12 @@ export function readTarget(value: unknown, limits: WireLimits): WatchTarget {
   const keyBytesMax = boundBytesMax(limits);
   switch (fields[0]) {
     case WATCH_TARGET.range:
-      expectLength(fields, 'target', 3);
+      if (fields.length !== 4) expectLength(fields, 'target', 3);
       return {
         type: 'range',
         start: bound(fields[1], 'start', keyBytesMax),
         end: optional(fields[2], (end) => bound(end, 'end', keyBytesMax)),
+        ...readOthers(fields[3], limits),
       };
     case WATCH_TARGET.election:
       expectLength(fields, 'target', 2);

@@ -31,11 +31,15 @@ export function checkRequest(rights: Rights, request: ClientRequest): Refusal | 
 export function checkWatch(rights: Rights, target: WatchTarget): Refusal | undefined {
   switch (target.type) {
     case 'range':
-      return rights.checkRange('read', target.start, target.end);
+      return [target, ...(target.others ?? [])]
+        .map(({ start, end }) => rights.checkRange('read', start, end))
+        .find(Boolean);
     case 'election':
     case 'campaign':
       return rights.check('observe', target.election);
     case 'elections':
-      return rights.check('observe', target.prefix);
+      return rights.hasAll('observe', target.prefix)
+        ? undefined
+        : rights.denied('observe', target.prefix);
   }
 }

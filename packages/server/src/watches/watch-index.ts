@@ -60,8 +60,9 @@ function isAbout(subject: Subject, target: WatchTarget): boolean {
 
 type Range = Extract<WatchTarget, { readonly type: 'range' }>;
 
-function isWithin(key: string, { start, end }: Range): boolean {
-  return key >= start && (end === undefined || key < end);
+function isWithin(key: string, { start, end, others }: Omit<Range, 'type'>): boolean {
+  if (key >= start && (end === undefined || key < end)) return true;
+  return others?.some((it) => isWithin(key, it)) === true;
 }
 
 /**
@@ -177,14 +178,15 @@ export function rangeKeyOf(target: WatchTarget): string | undefined {
 }
 
 /** Whether the range holds exactly one key: `end` is the next key after `start` in byte order. */
-function isOneKey({ start, end }: Range): boolean {
-  return end === `${start}\0`;
+function isOneKey({ start, end, others }: Range): boolean {
+  return !others && end === `${start}\0`;
 }
 
-function isPrefix({ start, end }: Range): boolean {
-  return end === prefixEnd(start);
+function isPrefix({ start, end, others }: Range): boolean {
+  return !others && end === prefixEnd(start);
 }
 
-function nameOf({ start, end }: Range): string {
+function nameOf({ start, end, others }: Range): string {
+  if (others) return JSON.stringify([start, end, others]);
   return `range of ${start.length}: ${start}${end === undefined ? '' : ` to ${end}`}`;
 }

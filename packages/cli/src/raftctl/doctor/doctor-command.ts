@@ -1,3 +1,4 @@
+import { RaftdError } from '@raftd/client';
 import { authFrom, coreOf, isInsecure } from '@raftd/client/internal';
 import type { StatusDocument } from '@raftd/monitor';
 import { loadCertificates, NODE_UNIT, readPems, TlsDialer } from '@raftd/transport';
@@ -21,6 +22,7 @@ import { leaseLoadFindings } from './lease-load.js';
 import { probePeers } from './peer-probe.js';
 import { withProblems } from './problems.js';
 import { recoveryFindings } from './recovery.js';
+import { appFindings } from './apps.js';
 
 const PROBE_TIMEOUT_MS = 5_000;
 
@@ -36,8 +38,7 @@ function doctor(globals: GlobalOptions): Promise<void> {
     const status = await client.status();
     const { nodes, leader } = status;
     const { probe, probeNodes } = await import('./probe.js');
-    // `addCredentialFlags` has copied the credential flags into environment variables.
-    const auth = authFrom(process.env);
+    const auth = authFrom(globals.settings.environment);
     const tls = tlsOf(globals);
     const loaded = tls && loadCertificates(readPems(tls));
     const dialer = loaded && new TlsDialer({ ...tls, context: () => loaded.context });
@@ -56,7 +57,11 @@ function doctor(globals: GlobalOptions): Promise<void> {
       }),
     );
     if (examined.some((it) => it.probe.type === 'denied')) {
-      throw new ExitError(EXIT.notPermitted, 'doctor needs the monitor permission');
+      const details = { lacking: 'monitor', name: '' };
+      const error = new RaftdError('PERMISSION_DENIED', 'doctor needs the monitor permission', {
+        details,
+      });
+      await coreOf(client).requests.explain(error, {});
     }
     const found = diagnose(examined, Date.now(), loaded);
     // If the leader cannot answer, the other checks say why.
@@ -78,6 +83,7 @@ function doctor(globals: GlobalOptions): Promise<void> {
       ...leaseLoadFindings(examined),
       ...(leader === undefined ? [] : await jobFindings(client, askLeader, isNode)),
       ...(leader === undefined ? [] : recoveryFindings(examined, leader)),
+      ...(leader === undefined ? [] : appFindings(examined, leader)),
     ];
     const unchecked = [
       ...unseenNodes(examined).map(({ id, address }) => id ?? address),

@@ -1,4 +1,5 @@
 import { type Client, RaftdError } from '@raftd/client';
+import { jobCommand } from '@raftd/jobs';
 import type { StatusDocument } from '@raftd/monitor';
 
 import type { Finding } from './checks.js';
@@ -39,11 +40,10 @@ export async function jobFindings(
   return [{ check: 'jobs', node: null, result: 'ok', detail, remedy: null }];
 }
 
-/**
- * Returns the one remedy for all job problems. It names the job if only one job has problems and
- * its name needs no shell quoting.
- */
+/** Returns the one remedy for all job problems. It names the job if that is one plain name. */
 function remedyFor([job = '', ...others]: readonly string[]): string {
-  const name = others.every((it) => it === job) && /^\w[\w./:-]*$/.test(job) ? job : 'NAME';
-  return `Run raftctl job runs ${name}, and see the job alerts in docs/runbook.md.`;
+  const hasSlash = [job, ...others].some((it) => it.includes('/'));
+  const any = `raftctl ${hasSlash ? '--namespace=/ ' : ''}job runs NAME`;
+  const isOne = others.every((it) => it === job) && /^\w[\w./:-]*$/.test(job);
+  return `Run ${isOne ? jobCommand('runs', job) : any}, and see the job alerts in docs/runbook.md.`;
 }

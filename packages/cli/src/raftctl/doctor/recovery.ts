@@ -3,8 +3,8 @@ import { commandLine } from '@raftd/jobs';
 import type { Finding, ProbedNode } from './checks.js';
 
 const REMEDY =
-  'Correct the key checkpoint/NAME with raftctl put, unless the steps since the backup are safe ' +
-  'to repeat. Then resume the election.';
+  'Correct the key checkpoint/NAME with raftctl --namespace=/ put, unless the steps since the ' +
+  'backup are safe to repeat. Then resume the election.';
 
 /** The elections that a recovery has paused, according to the Raft leader. */
 export function recoveryFindings(nodes: readonly ProbedNode[], leader: string): readonly Finding[] {

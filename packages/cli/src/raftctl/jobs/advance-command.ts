@@ -39,6 +39,7 @@ async function advance(
   dryRun: boolean,
 ): Promise<void> {
   const chosen = await chosenJobs(client, names);
+  const { prefix } = coreOf(client).options;
   const host = { client, ports: coreOf(client).ports };
   const nowMs = Math.floor(await readClusterTime(host, {}));
   const to = NOW.test(given) ? nowMs : toWhen('time', given);
@@ -50,7 +51,7 @@ async function advance(
       const done = await advanceJob(host, job, { to, nowMs, dryRun });
       if (done !== undefined) rows.push({ job, ...done });
     } catch (error) {
-      if (isAboutOneJob(error)) rows.push({ job, ...refusedAdvance(error) });
+      if (isAboutOneJob(error)) rows.push({ job, ...refusedAdvance(error, prefix) });
       else failure = error;
       if (failure !== undefined) break;
     }
@@ -61,7 +62,7 @@ async function advance(
   if (rows.length === 0) warn('found no job that this user may read');
   const [opened, ...others] = rows.filter((it) => it.opened > 0 && !dryRun);
   const name = others.length > 0 ? 'NAME' : opened?.job;
-  if (name !== undefined) warn(`for the open ticks, ${repairText(name)}`);
+  if (name !== undefined) warn(`for the open ticks, ${repairText(prefix + name)}`);
   const refused = rows.flatMap(({ job, reason }) => (reason ? `'${job}': ${reason}` : []));
   for (const text of refused) warn(`could not move ${text}`);
   if (failure !== undefined) {

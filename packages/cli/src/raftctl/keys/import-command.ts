@@ -45,6 +45,8 @@ export function addImportCommand(program: Command, globals: () => GlobalOptions)
 function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
   const source = sourceOf(flags, globals.timeoutMs);
   return withSession(globals, async ({ client, output }) => {
+    if ((globals.settings.options.namespace ?? '/') !== '/')
+      throw new ExitError(EXIT.usage, "import keeps etcd's names, so it needs --namespace=/");
     const { importFromEtcd } = await import('@raftd/gateway/import');
     let shown: { readonly phase: ImportPhase; readonly progress: ProgressBar } | undefined;
     const onProgress = (phase: ImportPhase, bytes: number, total: number | undefined): void => {

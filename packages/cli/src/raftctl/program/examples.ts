@@ -62,6 +62,8 @@ export const EXAMPLES: readonly string[] = [
   'raftctl auth enable --secret-file raftd.secret',
   'raftctl auth status',
   'raftctl auth disable',
+  'raftctl app add shop',
+  'raftctl app url shop --label frankfurt',
   'raftctl user add billing --role worker',
   'raftctl user token billing',
   'raftctl user list',

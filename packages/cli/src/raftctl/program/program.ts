@@ -1,3 +1,4 @@
+import { type Settings, withUrl } from '@raftd/client/internal';
 import { normalizeEndpoints } from '@raftd/node/internal/values';
 import { RELEASE } from '@raftd/protocol';
 import { Command, Option } from 'commander';
@@ -20,7 +21,7 @@ import { addLeaseCommands } from '../keys/lease-commands.js';
 import { addMemberCommands } from '../cluster/member-commands.js';
 import { addAuthCommands } from '../security/auth-commands.js';
 import { addCertCommands } from '../security/cert-commands.js';
-import { addCredentialFlags } from '../security/credential-flags.js';
+import { addCredentialFlags, assertFlagsApply } from '../security/credential-flags.js';
 import { addRoleCommands } from '../security/role-commands.js';
 import { addUserCommands } from '../security/user-commands.js';
 import { addSnapshotCommands } from '../snapshot/snapshot-commands.js';
@@ -32,6 +33,7 @@ import { type OutputFormat, outputTo } from '../output/output.js';
 import type { GlobalOptions } from '../session/session.js';
 import type { StandardOutput } from '../output/standard-output.js';
 import { notice } from '../output/notice.js';
+import { addAppCommands } from '../security/app-commands.js';
 
 const DEFAULT_ENDPOINTS = '127.0.0.1:7400';
 
@@ -44,6 +46,10 @@ export function makeProgram(stdout: StandardOutput): Command {
         .env('RAFTD_ENDPOINTS')
         .default(DEFAULT_ENDPOINTS),
     )
+    .option(
+      '--namespace <NAME>',
+      "use this application's names, or with / the cluster's full names",
+    )
     .addOption(
       choiceOption('-o, --output <FORMAT>', 'output format', ['table', 'json']).default('table'),
     )
@@ -54,6 +60,7 @@ export function makeProgram(stdout: StandardOutput): Command {
     )
     .exitOverride();
   const globals = (): GlobalOptions => globalsOf(command, stdout);
+  const wholeCluster = (): GlobalOptions => globalsOf(command, stdout, '/');
   addCredentialFlags(command.optionsGroup('TLS and login options:'));
   command.commandsGroup('Election, lock and job commands:');
   addElectCommand(command, globals);
@@ -69,7 +76,7 @@ export function makeProgram(stdout: StandardOutput): Command {
   addImportCommand(command, globals);
   command.commandsGroup('Cluster commands:');
   addStatusCommand(command, globals);
-  addDoctorCommand(command, globals);
+  addDoctorCommand(command, wholeCluster);
   addCheckCommand(command, globals);
   addMemberCommands(command, globals);
   addLeaderCommands(command, globals);
@@ -78,6 +85,7 @@ export function makeProgram(stdout: StandardOutput): Command {
   command.commandsGroup('Security commands:');
   addCertCommands(command, globals);
   addAuthCommands(command, globals);
+  addAppCommands(command, wholeCluster);
   addUserCommands(command, globals);
   addRoleCommands(command, globals);
   command.commandsGroup('Other commands:');
@@ -107,20 +115,33 @@ function globalOptionsHelp(program: Command): string {
   return `\nGlobal options (see raftctl --help):\n${lines}`;
 }
 
-function globalsOf(command: Command, stdout: StandardOutput): GlobalOptions {
-  const options = command.opts<{ endpoints: string; output: OutputFormat; timeout: number }>();
+/** `namespace` is for the commands that always use the cluster's full names. */
+function globalsOf(command: Command, stdout: StandardOutput, namespace?: '/'): GlobalOptions {
+  const options = command.opts<{
+    endpoints: string;
+    namespace?: string;
+    output: OutputFormat;
+    timeout: number;
+  }>();
   const source = command.getOptionValueSource('endpoints');
+  const environment = { ...process.env };
+  const hasUrl =
+    source !== 'cli' && ('RAFTD_URL' in environment || 'RAFTD_URL_FILE' in environment);
+  const field = source === 'env' ? 'RAFTD_ENDPOINTS' : '--endpoints';
+  // These getters validate on use, so that commands that never connect work even if the variables
+  // are invalid.
   return {
-    // This getter validates the endpoints on use, so that commands that never connect work even if
-    // RAFTD_ENDPOINTS is invalid.
-    get endpoints(): string {
-      return normalizeEndpoints(
-        options.endpoints,
-        source === 'env' ? 'RAFTD_ENDPOINTS' : '--endpoints',
-        false,
-      );
+    get given(): Settings {
+      const target = hasUrl ? undefined : normalizeEndpoints(options.endpoints, field, false);
+      return { target, options: { namespace: namespace ?? options.namespace }, environment };
     },
-    endpointsGiven: source !== 'default',
+    get settings(): Settings {
+      return assertFlagsApply(command, withUrl(this.given));
+    },
+    get endpoints(): string {
+      return String(this.settings.target);
+    },
+    endpointsGiven: hasUrl || source !== 'default',
     output: options.output,
     stdout,
     timeoutMs: options.timeout,

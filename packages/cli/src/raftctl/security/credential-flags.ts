@@ -1,3 +1,4 @@
+import type { Settings } from '@raftd/client/internal';
 import {
   intendedPath,
   PASSWORD_VARIABLES,
@@ -46,6 +47,17 @@ export function addCredentialFlags(program: Command): void {
       throw new ExitError(EXIT.usage, '--user requires --password-file or RAFTD_PASSWORD');
     }
   });
+}
+
+/** Refuses a flag that the URL has replaced. */
+export function assertFlagsApply(program: Command, settings: Settings): Settings {
+  for (const [flags, variable] of FLAGS) {
+    const option = new Option(flags);
+    const isFlag = program.getOptionValueSource(option.attributeName()) === 'cli';
+    if (isFlag && settings.url && settings.environment[variable] !== process.env[variable])
+      throw new ExitError(EXIT.usage, `RAFTD_URL contradicts ${option.long}; remove one of them`);
+  }
+  return settings;
 }
 
 export function passCredentialsOption(): Option {

@@ -1,4 +1,6 @@
 import type { RolePermission } from '@raftd/client';
+import { shownPermission } from '@raftd/client/internal';
+import { jobPermissions } from '@raftd/jobs';
 import { type Access, ACCESSES } from '@raftd/protocol';
 import type { Command } from 'commander';
 
@@ -7,7 +9,9 @@ import { ExitError } from '../exit.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 import { changeAuth } from './auth-commands.js';
 
-type PermissionFlags = Readonly<Partial<Record<Access, true | readonly string[]>>>;
+type PermissionFlags = Readonly<Partial<Record<Access, true | readonly string[]>>> & {
+  readonly job?: readonly string[];
+};
 
 export function addRoleCommands(program: Command, globals: () => GlobalOptions): void {
   const roles = program.command('role').description('manage roles and their permissions');
@@ -36,7 +40,7 @@ export function addRoleCommands(program: Command, globals: () => GlobalOptions):
       .action((role: string, flags: PermissionFlags) => {
         const permissions = permissionsOf(flags);
         if (permissions.length === 0)
-          throw new ExitError(EXIT.usage, `give at least one of --${ACCESSES.join(', --')}`);
+          throw new ExitError(EXIT.usage, `give at least one of --${ACCESSES.join(', --')}, --job`);
         return changeAuth(
           globals(),
           (auth) => auth[method](role, permissions),
@@ -65,6 +69,7 @@ function withPermissions(command: Command): Command {
       'see, evict, transfer, pause and configure elections (repeatable)',
       appendPrefix,
     )
+    .option('--job <NAME>', 'run exactly this scheduled job (repeatable)', appendPrefix)
     .option('--monitor', 'read metrics and list leases')
     .option('--backup', 'save backups, which contain all data')
     .option('--admin', 'do everything')
@@ -79,13 +84,15 @@ function appendPrefix(prefix: string, earlier: readonly string[] = []): readonly
 }
 
 function permissionsOf(flags: PermissionFlags): readonly RolePermission[] {
-  return ACCESSES.flatMap((access) => {
+  const ofJobs = (flags.job ?? []).flatMap(jobPermissions).map(shownPermission);
+  const plain = ACCESSES.flatMap((access): RolePermission[] => {
     const given = flags[access] ?? [];
     return given === true ? [{ access }] : given.map((prefix) => ({ access, prefix }));
   });
+  return [...plain, ...ofJobs];
 }
 
-function scopeOf({ prefix, key, range }: RolePermission): string | undefined {
+function scopeOf({ prefix, election, key = election, range }: RolePermission): string | undefined {
   if (key !== undefined) return `(only ${key})`;
   if (range === undefined) return prefix === '' ? '(all)' : prefix;
   return `(from ${range.start}${range.end === undefined ? '' : ` to before ${range.end}`})`;

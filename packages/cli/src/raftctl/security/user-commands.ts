@@ -1,3 +1,4 @@
+import type { AuthStatus } from '@raftd/client';
 import { readSecretFile } from '@raftd/client/internal';
 import type { Command } from 'commander';
 
@@ -7,6 +8,8 @@ import { changeAuth } from './auth-commands.js';
 
 const PASSWORD_FLAG = '--new-password-file';
 const PASSWORD_HELP = "file with the user's password, or '-' for stdin";
+
+export const LABEL = ['--label <TEXT>', 'where the token is used, for "user list"'] as const;
 
 export function addUserCommands(program: Command, globals: () => GlobalOptions): void {
   const users = program.command('user').description('manage users, passwords and API tokens');
@@ -28,7 +31,7 @@ export function addUserCommands(program: Command, globals: () => GlobalOptions):
   users
     .command('list')
     .alias('ls')
-    .description('list users with their roles and token ids')
+    .description('list users with their roles and tokens')
     .action(() => list(globals()));
   users
     .command('remove <USER>')
@@ -70,9 +73,10 @@ function addSecretCommands(users: Command, globals: () => GlobalOptions): void {
   users
     .command('token <USER>')
     .description('create an API token and print it; it cannot be shown again')
-    .action((user: string) =>
+    .option(...LABEL)
+    .action((user: string, { label }: { label?: string }) =>
       withSession(globals(), async ({ client, output }) => {
-        const { id, token } = await client.auth.createToken(user);
+        const { id, token } = await client.auth.createToken(user, { label });
         await output.value({ user, id, token }, token);
       }),
     );
@@ -88,10 +92,17 @@ function addSecretCommands(users: Command, globals: () => GlobalOptions): void {
 function list(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { users } = await client.auth.status();
-    const rows = users.flatMap(({ name, roles, hasPassword, tokens: [first, ...others] }) => [
-      [name, roles.join(',') || '-', hasPassword ? 'yes' : 'no', first],
-      ...others.map((id) => ['', '', '', id]),
+    const rows = users.flatMap(({ name, roles, hasPassword, tokenDetails: [first, ...others] }) => [
+      [name, roles.join(',') || '-', hasPassword ? 'yes' : 'no', ...cellsOf(first)],
+      ...others.map((token) => ['', '', '', ...cellsOf(token)]),
     ]);
-    await output.rows({ users }, ['USER', 'ROLES', 'PASSWORD', 'TOKENS'], rows);
+    await output.rows({ users }, ['USER', 'ROLES', 'PASSWORD', 'TOKENS', 'CREATED', 'LABEL'], rows);
   });
+}
+
+function cellsOf(
+  token?: AuthStatus['users'][number]['tokenDetails'][number],
+): (string | undefined)[] {
+  const { id, createdAtMs, label } = token ?? {};
+  return [id, createdAtMs === undefined ? undefined : new Date(createdAtMs).toISOString(), label];
 }

@@ -1,11 +1,23 @@
 import { type Client, type ConnectOptions, RaftdError } from '@raftd/client';
-import { connectReporting, coreOf, tlsFrom } from '@raftd/client/internal';
+import {
+  type ClusterUrl,
+  connectReporting,
+  coreOf,
+  parseEndpoints,
+  type Settings,
+  tlsFrom,
+} from '@raftd/client/internal';
+import { readPems } from '@raftd/transport';
 
 import type { OutputFormat } from '../output/output.js';
 import { notice } from '../output/notice.js';
 
 export interface ConnectionOptions {
   readonly endpoints: string;
+  /** What to pass to `connect()`. */
+  readonly given: Settings;
+  /** What the flags, the variables and the URL amount to. */
+  readonly settings: Settings;
   /** False if `endpoints` is the default. */
   readonly endpointsGiven: boolean;
   /** The time limit for connecting and for each request, but not for watches or lock waits. */
@@ -35,15 +47,23 @@ export async function connectTo(
   globals: ConnectionOptions,
   options: ConnectOptions,
 ): Promise<Client> {
-  const { endpoints, timeoutMs, allowsOtherClusters } = globals;
+  const { given, timeoutMs, allowsOtherClusters } = globals;
+  // Refuses contradictory flags.
+  void globals.settings;
   const settled = new AbortController();
   const probe = setTimeout(() => {
-    if (globals.explainsWait ?? process.stderr.isTTY) void explainWait(endpoints, settled.signal);
+    if (globals.explainsWait ?? process.stderr.isTTY) void explainWait(globals, settled.signal);
   }, PROBE_MS);
   try {
     // The work runs in child processes and never blocks this one, so it needs no keep-alive thread.
-    const asked = { timeoutMs, callTimeoutMs: timeoutMs, keepAlive: 'main', ...options } as const;
-    const client = await connectReporting((text) => warn(globals, text), endpoints, asked, {
+    const asked = {
+      timeoutMs,
+      callTimeoutMs: timeoutMs,
+      keepAlive: 'main',
+      ...given.options,
+      ...options,
+    } as const;
+    const client = await connectReporting((text) => warn(globals, text), given.target, asked, {
       allowsOtherClusters,
     });
     // Do not release at exit: the user's command runs on until the watchdog has stopped it.
@@ -61,8 +81,16 @@ export async function connectTo(
 }
 
 /** The TLS options, if TLS is on. `addCredentialFlags` has copied the flags into the variables. */
-export function tlsOf({ endpoints }: ConnectionOptions): ReturnType<typeof tlsFrom> {
-  return tlsFrom(process.env) ?? (/wss:/i.test(endpoints) ? {} : undefined);
+export function tlsOf({ endpoints, settings }: ConnectionOptions): ReturnType<typeof tlsFrom> {
+  return tlsFrom(settings.environment) ?? (/wss:/i.test(endpoints) ? {} : undefined);
+}
+
+/** How raftctl reaches the cluster, as the parts of a URL. */
+export function urlOf(globals: ConnectionOptions): ClusterUrl {
+  const tls = tlsOf(globals);
+  const { ca } = readPems({ ca: tls?.ca });
+  const addresses = parseEndpoints(globals.endpoints);
+  return { addresses, isSecure: tls !== undefined, ca, servername: tls?.servername };
 }
 
 /** Prints a warning, unless a program reads the output. */
@@ -74,11 +102,14 @@ function warn({ output }: Pick<ConnectionOptions, 'output'>, message: string): v
  * Prints why connecting is slow. It finds the cause with a second client that has a short timeout,
  * so that the real connection attempt can continue.
  */
-async function explainWait(endpoints: string, signal: AbortSignal): Promise<void> {
+async function explainWait(
+  { endpoints, given }: ConnectionOptions,
+  signal: AbortSignal,
+): Promise<void> {
   try {
-    const options = { timeoutMs: PROBE_MS, signal };
+    const options = { ...given.options, timeoutMs: PROBE_MS, signal };
     const internal = { allowsOtherClusters: true };
-    await (await connectReporting(() => undefined, endpoints, options, internal)).close();
+    await (await connectReporting(() => undefined, given.target, options, internal)).close();
   } catch (error) {
     if (signal.aborted || !(error instanceof RaftdError)) return;
     const reasons = reasonsOf(error) || `no reply from ${endpoints}`;

@@ -61,9 +61,9 @@ export async function advanceJob(
 }
 
 /** The result for a job that a call has failed for. */
-export function refusedAdvance(error: RaftdError): Advance {
+export function refusedAdvance(error: RaftdError, prefix = ''): Advance {
   const { election } = error.details as { election?: string };
-  const unbind = `run "${commandLine('election unbind', election ?? '', 'PREFIX')}" first`;
+  const unbind = `run "${commandLine('election unbind', prefix + election, 'PREFIX')}" first`;
   const reason = hasCode(error, 'GUARD_REQUIRED') ? `${error.message}; ${unbind}` : error.message;
   return { result: 'refused', reason, ...NO_CHANGE, nextRunAtMs: undefined, zones: [] };
 }

@@ -26,6 +26,7 @@ import { invalidArgument, RaftdError } from '../../base/errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
 import { readClusterTime } from '../timing/time-readings.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
+import type { KeyRange } from '../../keys/keys.js';
 
 /** Parses a job's record. Throws INVALID_ARGUMENT if the value is not one. */
 export function recordOf(stored: KeyValue): JobRecord {
@@ -114,48 +115,63 @@ export async function listJobs(
   options: CallOptions,
 ): Promise<readonly JobStatus[]> {
   try {
-    return await jobsUnder(host, recordKey(prefix), options);
+    return await jobsIn(host, [{ prefix: recordKey(prefix) }], options);
   } catch (error) {
     if (!(error instanceof RaftdError) || error.code !== 'PERMISSION_DENIED') throw error;
     const { roles } = await host.client.auth.status(options);
-    const granted = roles
-      .flatMap(({ permissions }) => permissions)
-      .flatMap((it) =>
-        it.access === 'read' && it.prefix?.startsWith(recordKey(prefix)) ? [it.prefix] : [],
-      );
+    const reads = roles.flatMap((it) => it.permissions).filter(({ access }) => access === 'read');
+    const own = (key = ''): string[] =>
+      key.startsWith(recordKey(host.prefix + prefix))
+        ? [recordKey(key.slice(recordKey(host.prefix).length))]
+        : [];
+    const granted = reads.flatMap((it) => own(it.prefix));
     const widest = [...new Set(granted)].filter(
       (it) => !granted.some((other) => other !== it && it.startsWith(other)),
     );
-    if (widest.length === 0) throw error;
-    widest.sort((one, other) => (one < other ? -1 : 1));
-    return (await Promise.all(widest.map((it) => jobsUnder(host, it, options)))).flat();
+    const keys = reads
+      .flatMap((it) => own(it.key))
+      .filter((key) => !widest.some((it) => key.startsWith(it)));
+    const starts = [...new Set([...widest, ...keys])].sort();
+    if (starts.length === 0) throw error;
+    const ranges = starts.map((it) =>
+      keys.includes(it) ? { start: it, end: `${it}\0` } : { prefix: it },
+    );
+    return await jobsIn(host, ranges, options);
   }
 }
 
-async function jobsUnder(
+async function jobsIn(
   host: RecipeHost,
-  prefix: string,
+  ranges: readonly KeyRange[],
   options: CallOptions,
 ): Promise<readonly JobStatus[]> {
   const nowMs = await readClusterTime(host, options);
   const records = new Map<string, JobRecord>();
   const requests = new Map<string, KeyValue[]>();
-  for await (const page of host.client.range({ prefix }, options)) {
-    for (const stored of page.records) {
-      const name = stored.keyText.slice(JOB_PREFIX.length);
-      const owner = /^(.*)#request\/[^/]*$/s.exec(name)?.[1];
-      if (owner !== undefined) requests.set(owner, [...(requests.get(owner) ?? []), stored]);
-      const isName = isJobName(name) && !HISTORY_KEY.test(name);
-      const record = isName ? parseRecord(stored.value) : undefined;
-      if (record !== undefined) records.set(name, record);
+  for (const range of ranges)
+    for await (const page of host.client.range(range, options)) {
+      for (const stored of page.records) {
+        const name = stored.keyText.slice(JOB_PREFIX.length);
+        const owner = /^(.*)#request\/[^/]*$/s.exec(name)?.[1];
+        if (owner !== undefined) requests.set(owner, [...(requests.get(owner) ?? []), stored]);
+        const isName = isJobName(name) && !HISTORY_KEY.test(name);
+        const record = isName ? parseRecord(stored.value) : undefined;
+        if (record !== undefined) records.set(name, record);
+      }
     }
-  }
   const statusOf = async ([name, stored]: [string, JobRecord]): Promise<JobStatus> => {
     const election = await readElection(host, name, options);
     const record = hasStaleSummary(stored)
       ? withCurrentSummary({ record: stored, ...(await readHistory(host, name, options)) })
       : stored;
-    return jobStatus(name, record, election, nowMs, requestsIn(requests.get(name) ?? []));
+    return jobStatus(
+      name,
+      record,
+      election,
+      nowMs,
+      requestsIn(requests.get(name) ?? []),
+      host.prefix,
+    );
   };
   const jobs: JobStatus[] = [];
   const unread = [...records];

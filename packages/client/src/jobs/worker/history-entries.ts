@@ -59,7 +59,8 @@ export async function leaveOut(
   await store.save(change, [skippedRun(start, typeof why === 'string' ? { reason: why } : why)]);
   if (typeof why !== 'string') return notifySkipped(context, start.scheduledAtMs);
   const tick = store.timeline.text(start.scheduledAtMs);
-  const advice = `to run it too, use "${jobCommand('retry', plan.name, tick, '--force')}"`;
+  const retry = jobCommand('retry', context.host.prefix + plan.name, tick, '--force');
+  const advice = `to run it too, use "${retry}"`;
   plan.notify('warn', 'job_skipped', `skipped ${tick}: ${why}; ${advice}`);
 }
 
@@ -81,7 +82,7 @@ export async function passOver(
     .join(' to ');
   const only = skippedFromMs === undefined ? ticks : undefined;
   const text = isOpen
-    ? `dropped ${ticks}: ${reason}; ${repairText(plan.name, only)}`
+    ? `dropped ${ticks}: ${reason}; ${repairText(context.host.prefix + plan.name, only)}`
     : `skipped ${ticks}: ${reason}`;
   plan.notify(why === 'overtaken' ? 'info' : 'warn', 'job_skipped', text);
 }

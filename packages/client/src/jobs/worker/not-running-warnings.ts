@@ -137,7 +137,7 @@ export class JobReporter {
     const record = stored ?? { tick: iso(this.#startedAtMs), ...NO_COUNTS };
     const doneMs = Date.parse(record.tick);
     const nextMs = (record.nextMs ?? 0) > doneMs ? record.nextMs : calendar.after(doneMs);
-    const status = jobStatus(name, { ...record, nextMs }, election, nowMs);
+    const status = jobStatus(name, { ...record, nextMs }, election, nowMs, [], this.#host.prefix);
     const delayMs = this.#onStatus(status, nowMs);
     const { leader } = election ?? {};
     const isUnled = stored === undefined || status.state === 'no-worker';

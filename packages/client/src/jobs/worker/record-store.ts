@@ -210,7 +210,7 @@ export class JobStore {
     for (const tickMs of record.missingMs ?? []) {
       if (known.includes(tickMs)) continue;
       const date = timeline.dateOf(tickMs);
-      const text = `${missingText([date])}; ${repairText(name, date)}`;
+      const text = `${missingText([date])}; ${repairText(this.#host.prefix + name, date)}`;
       this.#plan.notify('warn', 'job_date_missing', text);
     }
   }

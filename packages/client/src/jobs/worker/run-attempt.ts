@@ -77,7 +77,7 @@ export class Attempts {
   run(start: RunStart, date: string): Promise<AttemptEnd> {
     const { election, token } = this.#context.leadership;
     const { attempt, scheduledAtMs } = start;
-    const idempotencyKey = `${election}@${iso(scheduledAtMs)}`;
+    const idempotencyKey = `${this.#context.host.prefix}${election}@${iso(scheduledAtMs)}`;
     const describe = (): TracedOperation => ({
       operation: 'attempt',
       election,
