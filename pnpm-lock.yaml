@@ -510,6 +510,9 @@ importers:
       '@raftd/raft':
         specifier: workspace:*
         version: link:../raft
+      sorted-btree:
+        specifier: 2.1.0
+        version: 2.1.0
     devDependencies:
       '@raftd/coordinator':
         specifier: workspace:*

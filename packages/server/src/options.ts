@@ -156,7 +156,7 @@ export const DEFAULT_SERVER_LIMITS: ServerLimits = {
   pipelinedRequestsMax: 10_000,
   heldCommandsMax: 10_000,
   heldBytesMax: DEFAULT_LIMITS.uncommittedBytesMax,
-  watchesPerConnectionMax: 10_000,
+  watchesPerConnectionMax: 40_000,
   watchesMax: 100_000,
   watchedRangesMax: 1_000,
   windowEventsMax: 100_000,

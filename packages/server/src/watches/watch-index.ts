@@ -6,11 +6,11 @@ export interface Targeted {
 }
 
 /** What an event is about: a key, or one campaign of an election. */
-type Subject =
+export type Subject =
   | { readonly type: 'key'; readonly key: string }
   | { readonly type: 'campaign'; readonly election: string; readonly campaignId: string };
 
-function subjectOf(event: ChangeEvent): Subject {
+export function subjectOf(event: ChangeEvent): Subject {
   switch (event.type) {
     case 'put':
       return { type: 'key', key: event.record.key };

@@ -17,6 +17,7 @@ import { limitReached, slowConsumer } from '../requests/error-bodies.js';
 import { eventBytes } from '../requests/sizes.js';
 import { ChangedElections } from './changed-elections.js';
 import { type EventFrame, framesOf, shownEvents, type WatchedChanges } from './event-frames.js';
+import { PastNames } from './past-names.js';
 import { shareAmong, SlowReaders } from './slow-readers.js';
 import { type Backlog, changesOf, type WatchGroup, WatchGroups } from './watch-groups.js';
 import { rangeKeyOf } from './watch-index.js';
@@ -104,6 +105,7 @@ export class Watches {
   readonly #limits: ServerLimits;
   readonly #history: History;
   readonly #elections = new ChangedElections();
+  readonly #past = new PastNames();
   readonly #groups: WatchGroups<Watch>;
   /** The groups that have a task in `#live` or `#large`. */
   readonly #delivering = new Set<WatchGroup<Watch>>();
@@ -185,6 +187,7 @@ export class Watches {
     owner.watches.set(watchId, watch);
     this.#all.add(watch);
     this.#countSearch(target, 1);
+    if (isBehind) this.#past.noteStart(fromRevision, this.#history.lowestRevision, this.#revision);
     if (isBehind) this.#replayFrom(watch, fromRevision);
     else watch.group = this.#groups.join(watch);
     return { revision: fromRevision as Revision };
@@ -238,6 +241,7 @@ export class Watches {
     }
     this.#history.restartAfter(revision, last);
     this.#elections.restartAfter(revision);
+    this.#past.clear();
     this.#revision = revision;
   }
 
@@ -273,6 +277,7 @@ export class Watches {
     const isDue = this.#revision - revision >= dueAfter;
     if (!isDue && nowMs - atMs < PROGRESS_MS) return;
     this.#progress = { atMs: nowMs, revision: this.#revision };
+    if (this.#catchingUp.size === 0) this.#past.clear();
     this.#readers.measureAll();
     this.sendProgressTo(this.#all);
   }
@@ -419,9 +424,20 @@ export class Watches {
       if (!this.#hasRoomForReplay(watch.owner)) return this.#stall(watch);
       // If the next events are no longer kept, report the gap instead of skipping it (K-036).
       if (watch.position < this.#history.lowestRevision) return this.#end(watch, this.#compacted());
+      if (this.#past.next < this.#history.lowestRevision) this.#past.clear();
       const { position } = watch;
-      const next = this.#history.from(position, () => this.#canReplay(watch, position));
+      watch.position = this.#past.skip(watch.target, position);
+      if (watch.position > position) {
+        yield WATCH_COST;
+        continue;
+      }
+      const from = Math.min(this.#past.next, position);
+      const next = this.#history.from(from, () => this.#canReplay(watch, position));
       if (next === undefined) return this.#stall(watch);
+      if (from === this.#past.next) {
+        yield this.#addToPast(next);
+        continue;
+      }
       const { batch, bytes, cost } = this.#nextBatch(watch, next);
       if (bytes > LARGE_BYTES && !isLarge) {
         watch.position = position;
@@ -433,6 +449,18 @@ export class Watches {
       for (const frame of rest) if (this.#all.has(watch)) yield this.#send(watch, frame);
       if (isLarge) return this.#replays.add(this.#replay(watch));
     }
+  }
+
+  /** Adds one step's worth of revisions to `#past`, and returns its cost. */
+  #addToPast(revisions: Iterable<Changes>): number {
+    let cost = 0;
+    for (const changes of revisions) {
+      const isDone = changes.revision > this.#revision || this.#past.next === Infinity;
+      if (isDone || cost >= STEP_BYTES) break;
+      this.#past.add(changes);
+      cost += WATCH_COST * (1 + changes.events.length);
+    }
+    return cost;
   }
 
   /** Whether the watch waits only for its turn to replay from `position`. */
