@@ -68,6 +68,20 @@ describe('a job that blocks its event loop', () => {
       expect((await untilEnded()).lastRun).toMatchObject({ attempt: 3, result: 'failed' });
     }));
 
+  test('leaves only its notes behind, which do not count for the next tick', () =>
+    withTestCluster(ONE_NODE, async (cluster) => {
+      const job = ({ block, attempt }) => attempt < 3 && block(11_000);
+      const { untilEnded, workers, handle } = await replicas(cluster, 1, job);
+      await untilEnded();
+      const { records } = await workers[0].client.rangeAll({ prefix: 'schedule/job#request/att' });
+      expect(records.map(({ keyText, valueText }) => [keyText.slice(-2), valueText])).toEqual([
+        ['-1', 'returned'],
+        ['-2', 'returned'],
+      ]);
+      await handle.trigger();
+      expect(await untilEnded(2)).toMatchObject({ completed: 2, failed: 0 });
+    }));
+
   test('gets three more attempts from a retry', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       const job = ({ block, attempt }) => attempt < 6 && block(11_000);
