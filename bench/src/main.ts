@@ -30,6 +30,7 @@ import { Published } from './report/published.js';
 import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
 import { measureRestart } from './restart.js';
 import { measureSecurity } from './security.js';
+import { measureShards } from './shards/shards.js';
 import { measureSimulator } from './simulator.js';
 import { measureImports, measureStartup } from './startup.js';
 import { countSyncs } from './syncs.js';
@@ -87,6 +88,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   limits,
   harmless,
   jobs: () => measureJobs(context),
+  shards: () => measureShards(context),
   'lock-soak': () => soakLocks(context, lockMinutes()),
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),

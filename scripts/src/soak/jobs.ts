@@ -149,6 +149,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/jobs/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '6' },
   },
+  tenants: {
+    description: 'freezes and deployments of the workers of 1,000 tenants on PostgreSQL',
+    args: [TEST, 'test/processes/manual/tenants.test.ts'],
+    environment: { RAFTD_TENANT_FREEZES: '20' },
+  },
   bank: {
     description: 'faults during transfers under two locks, for each SQL database; needs root',
     args: [TEST, 'test/processes/fencing/bank.test.ts'],

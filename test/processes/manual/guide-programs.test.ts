@@ -185,9 +185,9 @@ describe('from the packed package', { concurrent: true }, () => {
     await using store = text.includes('REDIS_URL') ? await redis(context) : undefined;
     const needsNode = !/raftd --listen |'raftd\/testing'/.test(text);
     await using cluster = needsNode ? await startCluster({ nodes: 1, flags: PATIENT }) : undefined;
-    const [own, unused, receiver] = await allocatePorts(3);
-    const ports = { 7400: own, 7499: unused, 4318: receiver };
-    const page = text.replace(/\b(7400|7499|4318)\b/g, (port) => ports[port]);
+    const [own, unused, receiver, http] = await allocatePorts(4);
+    const ports = { 7400: own, 7499: unused, 4318: receiver, 3000: http };
+    const page = text.replace(/\b(7400|7499|4318|(?<=1:)3000)\b/g, (port) => ports[port]);
     const directory = project();
     // The last two keep PM2 from looking for updates.
     const pm2 = [

@@ -57,8 +57,10 @@ import { JobHandle } from '../jobs/operators/handle.js';
 import { schedule } from '../jobs/worker/leader.js';
 import type { Job, ScheduleOptions } from '../jobs/worker/options.js';
 import { listJobs } from '../jobs/operators/read.js';
+import type { ShardId } from '../shards/id-list.js';
 import { type ShardOptions, shards } from '../shards/shards.js';
 import { weakly } from '../base/scopes.js';
+import { StartSlots } from '../work/start-slots.js';
 import { enterLoop } from '../warnings/self-wait.js';
 import { serializable } from '../base/serializable.js';
 import { withEitherSignal } from '../time/waiting.js';
@@ -98,6 +100,7 @@ const SHUTDOWN_TIMEOUT_MS = 20_000;
  */
 export class Client {
   readonly #core: ClientCore;
+  #slots: StartSlots | undefined;
   readonly #queuePositions: QueuePositions;
   /** Lists and changes the cluster's members. */
   readonly members: Members;
@@ -245,13 +248,13 @@ export class Client {
   }
 
   /**
-   * Spreads `count` shards evenly over the processes that call this with the same name, and runs
-   * `body` for each shard that this process owns. Resolves when `signal` aborts.
+   * Spreads `count` shards, or one for each of the `ids`, over the processes that call this with
+   * the same name. Runs `body` for each of this process's shards. Resolves when `signal` aborts.
    */
-  async shards(
+  async shards<Id extends ShardId = number>(
     name: string,
-    options: ShardOptions,
-    body: (shard: number, leadership: Leadership) => unknown,
+    options: ShardOptions<Id>,
+    body: (shard: Id, leadership: Leadership) => unknown,
   ): Promise<void> {
     checkArgumentCount(arguments, 3);
     checkOptions(shapes.SHARDS, options);
@@ -266,7 +269,7 @@ export class Client {
     const leave = options.id === undefined ? enterLoop(this.#core, call) : undefined;
     const uses = { campaign: [`${name}/`], keys: `shards/${name}/` };
     await withEitherSignal(shutdown, options.signal, (signal) =>
-      shards(this.#recipeHost(), name, { ...options, signal }, body),
+      shards(this.#core, this.#recipeHost(), name, { ...options, signal }, body),
     )
       .finally(leave)
       .catch((error: unknown) => this.#core.requests.explain(error, uses));
@@ -275,18 +278,9 @@ export class Client {
   #recipeHost(): RecipeHost {
     const { requests, holdings, outage, ports, metrics, router, attempts } = this.#core;
     const hasLeader = (): boolean => router.leader() !== undefined;
-    const { prefix } = this.#core.options;
-    return {
-      client: this,
-      prefix,
-      requests,
-      holdings,
-      outage,
-      ports,
-      metrics,
-      attempts,
-      hasLeader,
-    };
+    const slots = (this.#slots ??= new StartSlots(ports.timers, 64));
+    const own = { client: this, prefix: this.#core.options.prefix, slots, hasLeader };
+    return { ...own, requests, holdings, outage, ports, metrics, attempts };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -18,6 +18,7 @@ import type { ClientPorts } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
 import { warnIfNoSpace } from '../warnings/no-space.js';
 import type { OutageWarning } from '../warnings/outage.js';
+import type { StartSlots } from '../work/start-slots.js';
 
 /** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */
 export interface RecipeHost {
@@ -43,6 +44,8 @@ export interface RecipeHost {
   readonly requests: CallSender;
   readonly holdings: Holdings;
   readonly outage: OutageWarning;
+  /** The slots that the client's jobs share. */
+  readonly slots: StartSlots;
   readonly attempts: AttemptKeepAlive | undefined;
   readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'random' | 'randomId' | 'process'>;
   /** Whether the client is connected to a Raft leader. */
@@ -57,7 +60,10 @@ const RETRY_MS = 250;
  * Retries a call after temporary errors, without a limit. So that the retries stop, `call` must
  * throw a permanent error once its leadership ends or its signal aborts.
  */
-export async function retryTransient<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
+export async function retryTransient<T>(
+  { ports }: Pick<RecipeHost, 'ports'>,
+  call: () => Promise<T>,
+): Promise<T> {
   for (;;) {
     try {
       return await call();

@@ -48,7 +48,7 @@ export function stayJoined<Member extends { readonly lease: Lease }>(
 }
 
 /** Runs the body during one membership, and then ends the membership's lease. */
-async function runAsMember(
+export async function runAsMember(
   core: LeaseContext,
   lease: Lease,
   stop: AbortSignal,

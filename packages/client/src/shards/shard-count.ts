@@ -10,7 +10,7 @@ import type { KeyValue } from '../keys/key-value.js';
 import { OnceWarning } from '../warnings/warn-once.js';
 import type { RecipeHost } from '../calls/recipe-host.js';
 
-/** The shard count is limited because each lease renewal reply lists all of a worker's shards. */
+/** The stored assignment and the fences of a change grow with the count. */
 export const COUNT_MAX = 4_096;
 const PAGE_ELECTIONS = 1_000;
 

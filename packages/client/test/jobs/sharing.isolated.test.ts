@@ -3,7 +3,7 @@ import { Calendar } from '@raftd/jobs';
 import { Cron } from 'croner';
 import { afterEach, expect, test, vi } from 'vitest';
 import { ClusterClock } from '../../src/jobs/timing/cluster-clock.js';
-import { takeSlot } from '../../src/jobs/worker/start-slots.js';
+import { StartSlots } from '../../src/work/start-slots.js';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -116,10 +116,11 @@ test.each([
 
 test('a job waits until one of 64 turns ends or expires, or until it is stopped', async () => {
   const { host, timers } = fakeHost();
+  const slots = new StartSlots(host.ports.timers, 64);
   const stops = Array.from({ length: 70 }, () => new AbortController());
   const ends = new Map<number, () => void>();
   for (const [at, { signal }] of stops.entries())
-    void takeSlot(host, signal).then((end) => ends.set(at, end));
+    void slots.take(signal).then((end) => ends.set(at, end));
   const laterTurns = () => settle().then(() => [...ends.keys()].slice(63));
   expect(await laterTurns()).toEqual([63]);
   ends.get(0)();

@@ -27,7 +27,6 @@ import {
   isSettled,
   newTick,
 } from './next-tick.js';
-import { takeSlot } from './start-slots.js';
 import { type Job, makePlan, type ScheduleOptions } from './options.js';
 import { readHistory } from '../operators/read.js';
 import { JobReporter } from './not-running-warnings.js';
@@ -85,7 +84,7 @@ class JobLeader {
       // A node that does not answer makes reading the time slow, so do that without a slot.
       await clock.now();
       try {
-        const freeSlot = await takeSlot(host, leadership.signal);
+        const freeSlot = await host.slots.take(leadership.signal);
         const after = await step().finally(freeSlot);
         if (after === 'end') return;
         if (after !== 'continue') await after();

@@ -14,7 +14,6 @@ import { isUnanswered } from '../../base/error-classes.js';
 import { hasCode, type LeadershipLostError, RaftdError } from '../../base/errors.js';
 import { pause } from '../../time/waiting.js';
 import type { RecipeHost } from '../../calls/recipe-host.js';
-import { takeSlot } from './start-slots.js';
 import type { Plan } from './options.js';
 import { readElection, readRecord } from '../operators/read.js';
 import { TimeReadings } from '../timing/time-readings.js';
@@ -125,7 +124,7 @@ export class JobReporter {
       this.#plan.notify('info', 'job_scheduled', `${describeSchedule(calendar)}; ${next}`);
       return SETTLE_MS;
     }
-    const freeSlot = await takeSlot(this.#host, options.signal);
+    const freeSlot = await this.#host.slots.take(options.signal);
     const stored = await readRecord(this.#host, name, options).finally(freeSlot);
     const election = await readElection(this.#host, name, options);
     if (this.#reported?.problem === 'unreadable') this.#reportReachable();

@@ -1,0 +1,37 @@
+// Assigns a fixed number of shards in equal shares.
+
+import { rebalance } from './rebalance.js';
+import { ShardCount } from './shard-count.js';
+import type { OnWorkers, ShardWorker } from './shard-worker.js';
+
+export function followCount(worker: ShardWorker, count: number): OnWorkers {
+  const { host, membership, prefix } = worker;
+  const recorded = new ShardCount(host, worker.name, count, membership);
+  const key = `${prefix}/plan/`;
+  /** The last stored assignment, kept in case its key is deleted with another worker's lease. */
+  let lastPlan: string | undefined;
+  return async ({ members, otherKeys, isAgreed }, signal) => {
+    if (!(await recorded.settle(otherKeys, isAgreed, signal))) return;
+    worker.countChange = recorded.change;
+    const stored = otherKeys.find(({ keyText }) => keyText === key);
+    lastPlan = stored?.valueText ?? lastPlan;
+    const workers = members.map(({ joinedAt }) => joinedAt);
+    const owners = rebalance(lastPlan?.split(',').map(Number) ?? [], workers, count);
+    const value = owners.join(',');
+    if (value !== stored?.valueText) {
+      // If this write fails, the next rebalance may move more shards than necessary.
+      const operand = stored?.modRevision ?? 0;
+      const compare = [{ key, target: 'mod-revision', operator: '=', operand }] as const;
+      const then = [
+        { type: 'put', key, value, lease: membership.lease },
+        // Releases before 0.3.0 left their assignment here.
+        { type: 'delete', key: prefix },
+      ] as const;
+      host.client.txn({ compare, then }).catch((err: unknown) => {
+        const message = 'could not store the shard assignment';
+        host.ports.log.warn({ event: 'shard_plan_failed', err }, message);
+      });
+    }
+    worker.assign(owners.keys().filter((shard) => owners[shard] === membership.joinedAt));
+  };
+}
