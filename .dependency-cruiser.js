@@ -12,7 +12,7 @@ const LAYERS = {
   jobs: { values: ['protocol'], libraries: ['croner', 'cronstrue'] },
   storage: { types: ['raft'] },
   transport: { values: ['queues', 'protocol'] },
-  server: { values: ['queues', 'raft', 'protocol'], libraries: [] },
+  server: { values: ['queues', 'raft', 'protocol'], libraries: ['sorted-btree'] },
   client: { values: ['queues', 'protocol', 'jobs', 'transport'] },
   fencing: {},
   gateway: { values: ['coordinator', 'protocol', 'transport', 'client'] },

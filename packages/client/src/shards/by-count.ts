@@ -6,13 +6,12 @@ import type { OnWorkers, ShardWorker } from './shard-worker.js';
 
 export function followCount(worker: ShardWorker, count: number): OnWorkers {
   const { host, membership, prefix } = worker;
-  const recorded = new ShardCount(host, worker.name, count, membership);
+  const recorded = new ShardCount(worker, count);
   const key = `${prefix}/plan/`;
   /** The last stored assignment, kept in case its key is deleted with another worker's lease. */
   let lastPlan: string | undefined;
   return async ({ members, otherKeys, isAgreed }, signal) => {
     if (!(await recorded.settle(otherKeys, isAgreed, signal))) return;
-    worker.countChange = recorded.change;
     const stored = otherKeys.find(({ keyText }) => keyText === key);
     lastPlan = stored?.valueText ?? lastPlan;
     const workers = members.map(({ joinedAt }) => joinedAt);

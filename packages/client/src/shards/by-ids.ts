@@ -1,9 +1,8 @@
 // Assigns a shard for each id of a list. Each worker stores the ids that it campaigns for, so that
 // the others can take an id that is missing from its list.
 
-import type { KeyValue } from '../keys/key-value.js';
 import { pause } from '../time/waiting.js';
-import { IdChoice, type Peer } from './choose-ids.js';
+import { IdChoice, type Outcome, type Peer } from './choose-ids.js';
 import type { IdList, ShardId } from './id-list.js';
 import type { OnWorkers, ShardWorker } from './shard-worker.js';
 import type { Workers } from './worker-list.js';
@@ -13,22 +12,18 @@ const CHOSEN = '/ids';
 /** For each worker, the pause between two choices. Every write goes to all workers. */
 const PAUSE_MS = 20;
 
-const parsed = new WeakMap<KeyValue, number[]>();
-const parse = (record: KeyValue): number[] =>
-  parsed.get(record) ?? (parsed.set(record, record.json()).get(record) as number[]);
-
 export function followIds(worker: ShardWorker, list: IdList): OnWorkers {
   const { host, membership, prefix } = worker;
   const key = `${prefix}${membership.id}${CHOSEN}`;
   let workers: Workers;
-  let call: 'fresh' | 'failed' | undefined;
+  let call: Outcome | undefined;
   let changed: AbortController | undefined;
 
   const choose = async (signal: AbortSignal): Promise<void> => {
     const own = workers.members.find(({ joinedAt }) => joinedAt === membership.joinedAt);
     const choice = new IdChoice(own?.rank as number);
-    list.onCall = (isFresh) => {
-      call = isFresh ? 'fresh' : 'failed';
+    list.onCall = (outcome) => {
+      call = outcome;
       changed?.abort();
     };
     while (!signal.aborted) {
@@ -36,10 +31,7 @@ export function followIds(worker: ShardWorker, list: IdList): OnWorkers {
       const records = new Map(workers.otherKeys.map((record) => [record.keyText, record]));
       const peers = workers.members
         .filter(({ joinedAt }) => joinedAt !== membership.joinedAt)
-        .map(({ key, rank }): Peer => {
-          const record = records.get(`${key}${CHOSEN}`);
-          return { rank, chosen: record ? parse(record) : [] };
-        });
+        .map(({ key, rank }): Peer => ({ rank, chosen: records.get(key + CHOSEN)?.json() ?? [] }));
       const ids = list.ids as Map<number, ShardId>;
       for (const gone of choice.update(ids, peers, call)) ids.delete(gone);
       if (call === 'fresh' && choice.differs)

@@ -7,6 +7,8 @@ export interface Peer {
   readonly chosen: readonly number[];
 }
 
+export type Outcome = 'fresh' | 'failed';
+
 /** A worker that is second for an id takes it after this many of its own calls of `ids`. */
 const CALLS_MIN = 2;
 /** The further ones wait a call longer, up to this many. */
@@ -25,11 +27,7 @@ export class IdChoice {
   }
 
   /** `call` is set after a call of `ids`. Returns the ids that nobody else lists any longer. */
-  update(
-    listed: ReadonlyMap<number, unknown>,
-    peers: readonly Peer[],
-    call?: 'fresh' | 'failed',
-  ): number[] {
+  update(listed: ReadonlyMap<number, unknown>, peers: readonly Peer[], call?: Outcome): number[] {
     const [chosen, calls, gone] = [new Set<number>(), new Map<number, number>(), [] as number[]];
     const count = (id: number): number => {
       calls.set(id, (this.#calls.get(id) ?? 0) + Number(call !== undefined));

@@ -5,6 +5,7 @@ import { invalidArgument, limitExceeded } from '../base/errors.js';
 import type { RecipeHost } from '../calls/recipe-host.js';
 import { pause } from '../time/waiting.js';
 import { reportError } from '../warnings/unhandled-errors.js';
+import type { Outcome } from './choose-ids.js';
 
 /** The id of a shard. A number and its decimal string name the same shard. */
 export type ShardId = string | number | bigint;
@@ -17,15 +18,13 @@ const PATIENCE_MS = 30_000;
 /** Calls the program's `ids` again and again, and keeps its latest list. */
 export class IdList {
   /** The ids by a hash of their elections. Undefined until a call has succeeded. */
-  ids: ReadonlyMap<number, ShardId> | undefined;
-  /** Called after each call, with whether it has given a list. */
-  onCall: ((isFresh: boolean) => void) | undefined;
+  ids: Map<number, ShardId> | undefined;
+  onCall: ((outcome: Outcome) => void) | undefined;
   readonly #ports: RecipeHost['ports'];
   readonly #name: string;
   readonly #list: () => unknown;
   readonly #ended = new AbortController();
   readonly #started = Promise.withResolvers<void>();
-  #hashes = new Map<unknown, number>();
   /** The number of the latest call that has given a list, and whether that list was empty. */
   #latest = { call: 0, isEmpty: false };
 
@@ -47,11 +46,8 @@ export class IdList {
 
   warn(error: unknown): void {
     const effect = this.ids ? 'keeps its shards' : 'has no shards yet';
-    reportError(
-      this.#ports,
-      `this worker ${effect}, but the ids of "${this.#name}" are wrong or missing`,
-      error,
-    );
+    const what = `this worker ${effect}, but the ids of "${this.#name}" are wrong or missing`;
+    reportError(this.#ports, what, error);
   }
 
   async #repeat(refreshMs: number, signals: readonly AbortSignal[]): Promise<void> {
@@ -74,7 +70,7 @@ export class IdList {
 
   #onFailure(error: unknown): void {
     this.warn(error);
-    this.onCall?.(false);
+    this.onCall?.('failed');
   }
 
   #accept(call: number, listed: unknown): void {
@@ -86,18 +82,17 @@ export class IdList {
     if (!isEmpty || this.#latest.isEmpty || !this.ids) this.ids = read;
     this.#latest = { call, isEmpty };
     this.#started.resolve();
-    this.onCall?.(true);
+    this.onCall?.('fresh');
   }
 
   #read(listed: unknown): Map<number, ShardId> | Error {
     if (typeof listed !== 'object' || !(Symbol.iterator in Object(listed)))
       return invalidArgument('ids', "must return a list, such as ['a', 'b']");
-    const [ids, hashes] = [new Map<number, ShardId>(), new Map<unknown, number>()];
+    const ids = new Map<number, ShardId>();
     let firstError: unknown;
     for (const id of listed as Iterable<ShardId>) {
       try {
-        const hashed = this.#hashes.get(id) ?? this.#hashOf(id);
-        hashes.set(id, hashed);
+        const hashed = this.#hashOf(id);
         // Keep the earlier form of an id, so that its shard does not start again.
         ids.set(hashed, this.ids?.get(hashed) ?? id);
       } catch (error) {
@@ -107,15 +102,13 @@ export class IdList {
     }
     if (firstError && ids.size === 0) throw firstError;
     if (firstError) this.warn(firstError);
-    this.#hashes = hashes;
     return ids;
   }
 
   #hashOf(id: ShardId): number {
-    if (!(typeof id === 'string' ? id : typeof id === 'bigint' || Number.isSafeInteger(id))) {
-      const entry = inspect(id, { depth: -1 });
-      throw invalidArgument('ids', `must return non-empty strings or integers, not ${entry}`);
-    }
+    const isId = typeof id === 'string' ? id : typeof id === 'bigint' || Number.isSafeInteger(id);
+    const expected = 'must return non-empty strings or integers';
+    if (!isId) throw invalidArgument('ids', `${expected}, not ${inspect(id, { depth: -1 })}`);
     return hash('sha256', checkName('ids', `${this.#name}/${id}`), 'buffer').readUIntBE(0, 6);
   }
 }

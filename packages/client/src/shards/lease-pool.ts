@@ -17,7 +17,7 @@ interface Slot {
   readonly lease: Promise<Lease>;
   shards: number;
   /** Ends the lease, unless it is the membership's. */
-  end?(): void;
+  readonly end?: () => void;
 }
 
 /** Gives a worker's shards the lease of its membership, and further leases that end with that. */
@@ -52,17 +52,15 @@ export class LeasePool {
         if (isStuck(error) || !isLeaseUnusable({ onLease }, error)) throw error;
         this.#usable.delete(slot);
       } finally {
-        if (--slot.shards === 0) slot.end?.();
+        if (--slot.shards === 0 && slot.end) this.#usable.delete(slot);
+        if (slot.shards === 0) slot.end?.();
       }
     }
   }
 
   #add(): Slot {
-    const [core, first, { ttlMs, graceMs, signal: stop }] = [
-      this.#core,
-      this.#first,
-      this.#options,
-    ];
+    const [core, first] = [this.#core, this.#first];
+    const { ttlMs, graceMs, signal: stop } = this.#options;
     const unused = Promise.withResolvers<void>();
     const granting = withEitherSignal(first.signal, stop, (signal) =>
       retryTransient(core, () => lease(core, { ttlMs, graceMs, signal })),
@@ -76,14 +74,9 @@ export class LeasePool {
       return runAsMember(core, further, stop, () => unused.promise.finally(unlisten));
     };
     // The lease's shards get its errors.
-    const ending: Promise<unknown> = Promise.allSettled([granting.then(keep)]).then(() =>
-      this.ending.delete(ending),
-    );
-    const end = (): void => {
-      this.#usable.delete(slot);
-      unused.resolve();
-    };
-    const slot = { lease: granting, shards: 0, end };
+    const ending = Promise.allSettled([granting.then(keep)]);
+    void ending.then(() => this.ending.delete(ending));
+    const slot = { lease: granting, shards: 0, end: unused.resolve };
     this.ending.add(ending);
     this.#usable.add(slot);
     return slot;

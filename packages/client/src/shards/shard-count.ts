@@ -4,11 +4,9 @@
 
 import type { ElectionRecord } from '@raftd/protocol';
 import { query } from '../calls/typed-calls.js';
-import type { CountChange } from '../keys/grant-view.js';
-import type { Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { OnceWarning } from '../warnings/warn-once.js';
-import type { RecipeHost } from '../calls/recipe-host.js';
+import type { ShardWorker } from './shard-worker.js';
 
 /** The stored assignment and the fences of a change grow with the count. */
 export const COUNT_MAX = 4_096;
@@ -30,25 +28,19 @@ const unfenced = new OnceWarning('RAFTD_SHARD_COUNT_CHANGED');
  * worker creates a new instance each time that it joins the group.
  */
 export class ShardCount {
-  /** The last fenced change of the count, if any. It is known once `settle` has returned true. */
-  change: CountChange | undefined;
-  readonly #host: RecipeHost;
-  readonly #name: string;
+  readonly #worker: ShardWorker;
   readonly #count: number;
-  readonly #membership: Membership;
   /** The names of the count's key and lock. They cannot collide with those of members or shards. */
   readonly #key: string;
   readonly #lock: string;
   /** Whether `settle` has completed, so that later calls return at once. */
   #isSettled = false;
 
-  constructor(host: RecipeHost, name: string, count: number, membership: Membership) {
-    this.#host = host;
-    this.#name = name;
+  constructor(worker: ShardWorker, count: number) {
+    this.#worker = worker;
     this.#count = count;
-    this.#membership = membership;
-    this.#key = `shards/${name}//count/`;
-    this.#lock = `${name}//count`;
+    this.#key = `${worker.prefix}/count/`;
+    this.#lock = `${worker.name}//count`;
   }
 
   /**
@@ -68,9 +60,10 @@ export class ShardCount {
       return false;
     }
     if (record.token !== undefined) {
-      const shards = Array.from({ length: record.earlier }, (_, at) => `${this.#name}/${at}`);
+      const { name } = this.#worker;
+      const shards = Array.from({ length: record.earlier }, (_, at) => `${name}/${at}`);
       const holder = 'a change of the shard count';
-      this.change = { lock: this.#lock, token: BigInt(record.token), holder, shards };
+      this.#worker.countChange = { lock: this.#lock, token: BigInt(record.token), holder, shards };
     }
     this.#isSettled = true;
     return true;
@@ -86,9 +79,9 @@ export class ShardCount {
     const earlier = hasChanged ? Math.max(seen, last?.count ?? 0, last?.earlier ?? 0) : 0;
     const token = hasChanged ? await this.#takeToken(signal) : undefined;
     const record: CountRecord = { count, earlier, token: token ?? last?.token };
-    const { id, joinedAt } = this.#membership;
-    const member = `shards/${this.#name}/${id}`;
-    const { succeeded } = await this.#host.client.txn(
+    const { id, joinedAt } = this.#worker.membership;
+    const member = `${this.#worker.prefix}${id}`;
+    const { succeeded } = await this.#worker.host.client.txn(
       {
         compare: [
           { key, target: 'mod-revision', operator: '=', operand: stored?.modRevision ?? 0 },
@@ -102,12 +95,12 @@ export class ShardCount {
   }
 
   #warnUnfenced(): void {
-    const name = this.#name;
+    const { name, host } = this.#worker;
     const message =
       `the count of shards ${JSON.stringify(name)} has changed to ${this.#count} while a shard ` +
       'had a holder, so the earlier holders are not fenced; make sure that every process with ' +
       'an earlier count has exited';
-    unfenced.emit(this.#host.ports.log, name, { event: 'shard_count_unfenced', name }, message);
+    unfenced.emit(host.ports.log, name, { event: 'shard_count_unfenced', name }, message);
   }
 
   /**
@@ -115,8 +108,9 @@ export class ShardCount {
    * with a lower token, which the change would fence although it holds its grant.
    */
   async #takeToken(signal: AbortSignal): Promise<string | undefined> {
-    const lock = this.#host.client.lock(this.#lock);
-    const held = await lock.acquire({ shared: true, onLease: this.#membership.lease, signal });
+    const { host, membership } = this.#worker;
+    const options = { shared: true, onLease: membership.lease, signal };
+    const held = await host.client.lock(this.#lock).acquire(options);
     await held.release();
     const holders = [...(await this.#listShards(signal)).values()].flatMap((it) => it.holders);
     const isLate = holders.some(({ token, ending }) => !ending && token < held.token);
@@ -125,11 +119,11 @@ export class ShardCount {
 
   /** The elections of the set, by shard. */
   async #listShards(signal: AbortSignal): Promise<Map<number, ElectionRecord>> {
-    const prefix = `${this.#name}/`;
+    const prefix = `${this.#worker.name}/`;
     const shards = new Map<number, ElectionRecord>();
     for (let after: string | undefined; ;) {
       const asked = { type: 'election-list', prefix, limit: PAGE_ELECTIONS, after } as const;
-      const page = await query(this.#host.requests, 'election-list', asked, { signal });
+      const page = await query(this.#worker.host.requests, 'election-list', asked, { signal });
       for (const record of page.elections) {
         after = record.election;
         const shard = Number(/^(0|[1-9]\d*)$/.exec(after.slice(prefix.length))?.[0]);

@@ -51,7 +51,7 @@ const idsOf = (holders, worker?): string[] =>
     .filter((id) => worker === undefined || holders[id] === worker)
     .sort();
 
-const startedIn = ({ starts }) => Array.from(starts, ({ id }) => String(id)).sort();
+const idsIn = (works) => Array.from(works, ({ id }) => String(id)).sort();
 
 test('only the ids of a worker that comes or goes move, and the list is followed', () =>
   withTestCluster(ONE_NODE, async (cluster) => {
@@ -60,12 +60,12 @@ test('only the ids of a worker that comes or goes move, and the list is followed
     const two = await all.settle();
     await all.start('c');
     const three = await all.settle();
-    expect(startedIn(all)).toEqual(idsOf(three, 'c'));
+    expect(idsIn(all.starts)).toEqual(idsOf(three, 'c'));
     for (const name of 'abc') expect(idsOf(three, name).length).toBeGreaterThan(70);
     expect([idsOf(two), idsOf(three)]).toEqual(Array(2).fill(idsUpTo(300).sort()));
     void a.client.shutdown();
     await all.settle();
-    expect(startedIn(all)).toEqual(idsOf(three, 'a'));
+    expect(idsIn(all.starts)).toEqual(idsOf(three, 'a'));
     all.ids = idsUpTo(310, 10);
     expect(idsOf(await all.settle(10 * REFRESH_MS))).toEqual(idsUpTo(310, 10).sort());
     expect([all.starts.length, a.errors]).toEqual([10, []]);
@@ -310,8 +310,7 @@ test('no id has two accepted writers, and each listed id has a holder after the 
           await cluster.advance(waitMs);
           if (fault === 'freeze') cluster.thaw(own.client);
         }
-        const heldIds = () =>
-          [...writing].flatMap(({ id, leadership }) => (leadership.held ? String(id) : [])).sort();
+        const heldIds = () => idsIn(writing.values().filter(({ leadership }) => leadership.held));
         // The other workers' lists stay as they are, and one right list is enough.
         await add();
         await cluster.advance(TTL_MS + 6 * REFRESH_MS);

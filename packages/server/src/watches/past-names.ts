@@ -5,8 +5,8 @@ import { subjectOf } from './watch-index.js';
 /** A target with more changed names than this has many events, and gains little from a search. */
 const NAMES_MAX = 32;
 
-/** The names are collected once this many watches have started in the past. */
-const STARTS_MIN = 16;
+/** The names are collected once new watches have had to read each revision this many times. */
+const READS_MIN = 8;
 /** The most events that are kept. */
 const EVENTS_MAX = 200_000;
 
@@ -21,23 +21,27 @@ export class PastNames {
   next: number = Infinity;
   #first = Infinity;
   #events = 0;
-  #starts = 0;
+  /** The revisions that new watches have had to read, and the earliest of them. */
+  #reads = { count: 0, first: Infinity };
   readonly #keys = bulkLoad<string, number[]>([], [], 32, byCodeUnits);
   readonly #elections = bulkLoad<string, number[]>([], [], 32, byCodeUnits);
 
   /** Notes a watch that starts at `from`. The history has the revisions `lowest` to `latest`. */
   noteStart(from: number, lowest: number, latest: number): void {
-    if (++this.#starts < STARTS_MIN || from >= this.#first || latest - from > EVENTS_MAX / 4)
-      return;
-    this.clear();
-    // Start twice as far back, so that earlier watches seldom cause a new start.
-    this.#first = this.next = Math.max(from - (latest - from), lowest);
-    this.#starts = STARTS_MIN;
+    if (from >= this.#first || latest - from > EVENTS_MAX / 4) return;
+    const { count, first } = this.#reads;
+    const reads = { count: count + latest - from, first: Math.min(first, from) };
+    if (reads.count > READS_MIN * (latest - reads.first)) {
+      this.clear();
+      // Start twice as far back, so that earlier watches seldom cause a new start.
+      this.#first = this.next = Math.max(from - (latest - from), lowest);
+    }
+    this.#reads = reads;
   }
 
   clear(): void {
     this.#first = this.next = Infinity;
-    this.#events = this.#starts = 0;
+    [this.#events, this.#reads] = [0, { count: 0, first: Infinity }];
     for (const names of [this.#keys, this.#elections]) names.clear();
   }
 
