@@ -70,6 +70,7 @@ describe('many watches that start in the past', () => {
     );
     const target = fc.oneof(
       name.map(prefix),
+      fc.tuple(name, name).map(([one, other]) => ({ ...prefix(one), others: [prefix(other)] })),
       fc.tuple(name, name).map(([start, end]) => range(start, `${start}${end}\0`)),
       name.map((it) => ({ type: 'elections', prefix: it })),
       name.map((election) => ({ type: 'election', election })),

@@ -57,7 +57,7 @@ export class PastNames {
 
   /** The first revision from `position` on that may have an event for the target. */
   skip(target: WatchTarget, position: number): number {
-    if (position < this.#first) return position;
+    if (position < this.#first || (target.type === 'range' && target.others)) return position;
     const names = target.type === 'range' ? this.#keys : this.#elections;
     const [start, end] = boundsOf(target);
     let [found, count] = [Math.max(position, this.next), 0];
