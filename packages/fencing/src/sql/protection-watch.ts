@@ -30,7 +30,7 @@ export interface Inspector {
 }
 
 /** The guard's method in whose transaction an inspection runs. */
-type Caller = 'write' | 'check';
+type Method = 'write' | 'check';
 
 interface Watched {
   /** The tables that should have triggers, according to the last inspection. */
@@ -41,7 +41,7 @@ interface Watched {
    * When the next inspection is due. `write` and `check` each have their own time, because they may
    * connect as different database users.
    */
-  readonly dueAtMs: Record<Caller, number>;
+  readonly dueAtMs: Record<Method, number>;
 }
 
 const INSPECT_EVERY_MS = 1_000;
@@ -108,7 +108,7 @@ export class ProtectionWatch {
    * Throws FENCE_DAMAGED if a trigger is lost, and refuses a `check` of locks that protect no
    * table. Most calls return without an inspection: all locks of a family share one per second.
    */
-  async verify(grants: readonly Grant[], caller: Caller, inspector: Inspector): Promise<void> {
+  async verify(grants: readonly Grant[], caller: Method, inspector: Inspector): Promise<void> {
     for (const grant of grants) {
       if (this.#isDue(grant.lock, caller)) await this.#inspect(grant, caller, inspector);
     }
@@ -120,7 +120,7 @@ export class ProtectionWatch {
   }
 
   /** Whether one of the locks protects a table now: for any user, or for that of a `check`. */
-  async protects(grants: readonly Grant[], caller: Caller, inspector: Inspector): Promise<boolean> {
+  async protects(grants: readonly Grant[], caller: Method, inspector: Inspector): Promise<boolean> {
     const wanted = caller === 'check' ? 'coversUser' : 'protects';
     this.noteFamilies(await inspector.readFamilies());
     for (const grant of grants) {
@@ -130,7 +130,7 @@ export class ProtectionWatch {
   }
 
   /** Whether it is time to inspect the lock's tables again. */
-  #isDue(lock: string, caller: Caller): boolean {
+  #isDue(lock: string, caller: Method): boolean {
     return this.#dueTimesOf(lock).some((dueAtMs) => performance.now() >= dueAtMs[caller]);
   }
 
@@ -146,7 +146,7 @@ export class ProtectionWatch {
   }
 
   /** Inspects the lock's families and the lock. */
-  async #inspect(grant: Grant, caller: Caller, { inspect }: Inspector): Promise<Inspection[]> {
+  async #inspect(grant: Grant, caller: Method, { inspect }: Inspector): Promise<Inspection[]> {
     const times = this.#dueTimesOf(grant.lock);
     for (const dueAtMs of times) dueAtMs[caller] = performance.now() + INSPECT_EVERY_MS;
     const inspections = [];
