@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   Advances,
+  allOpen,
   JobView,
   NO_COUNTS,
   parseOutcomes,
@@ -144,4 +145,43 @@ test.each([
     ms = calendar.latest(ms - 1);
     expect(ticks.next().value).toBe(ms);
   }
+});
+
+const night = (day) => START + day * DAY - 9 * HOUR;
+const ended = (day, ending) => {
+  return { fromMs: night(day), toMs: night(day), ending, open: Number(ending !== 'succeeded') };
+};
+
+test.each([
+  ['later', START + DAY, [-2, -1, 1]],
+  ['earlier', START - HOUR, [-2, -1]],
+])('a recovery at a clock that is %s doubts the ticks that were open', (_, toMs, days) => {
+  const scheduled = [ended(-2, 'failed'), ended(-1, 'dropped'), ended(0, 'succeeded')];
+  const outcomes = { sinceMs: night(-3), scheduled, triggered: [], seen: undefined };
+  const keys = { ...keysOf('0 3 * * *', 'all'), outcomes };
+  const unknownAfter = (advances) => {
+    const { after } = advance(keys, toMs, advances);
+    return allOpen(new JobView('job', after, undefined, START + DAY), 'retry').unknownMs;
+  };
+  expect(unknownAfter(new Advances('recovery'))).toEqual(days.map(night));
+  if (toMs > START) expect(unknownAfter(new Advances())).toEqual([night(1)]);
+});
+
+test('a recovery doubts a missing date, which an operator may have run', () => {
+  const schedules = [
+    { cron: '0 23 * * *', timezone: 'UTC' },
+    { cron: '0 3 * * *', timezone: 'UTC', sinceMs: START + 1 },
+  ];
+  const toMs = START + 2 * DAY;
+  const { after } = advance(keysOf('', 'unset', { schedules }), toMs, new Advances('recovery'));
+  const { ticksMs, unknownMs } = allOpen(new JobView('job', after, undefined, toMs), 'retry');
+  expect([ticksMs.length, unknownMs]).toEqual([3, ticksMs]);
+});
+
+test('a retry of all open ticks counts those beyond the first 1,000 that may have run', () => {
+  const failed = { fromMs: START - 999_000, toMs: START, ending: 'failed', open: 1_000 };
+  const outcomes = { sinceMs: 0, scheduled: [failed], triggered: [], seen: undefined };
+  const { after } = advance({ ...keysOf('* * * * * *', 'all'), outcomes }, START + 5_000);
+  const choice = allOpen(new JobView('job', after, undefined, START + 5_000), 'retry');
+  expect(choice.unknownMs).toEqual([1, 2, 3, 4, 5].map((second) => START + second * 1_000));
 });

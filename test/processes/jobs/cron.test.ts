@@ -196,6 +196,8 @@ test('job show says if an election has the name', async () => {
   });
 });
 
+const NEEDS_YES = { code: 2, stderr: expect.stringContaining('add --yes') };
+
 test('a backfill lists unknown ticks first, and asks on a terminal', async (context) => {
   const stop = new AbortController();
   await shared.client.schedule('asked', { cron: '@every 1s', signal: stop.signal }, () =>
@@ -220,18 +222,23 @@ test('a backfill lists unknown ticks first, and asks on a terminal', async (cont
   expect(await requests()).toBe(0);
   expect(onTerminal('y\n')).toMatchObject({ status: 0, stdout: asked });
   expect(await requests()).toBe(1);
-  const { stderr } = await shared.raftctl(args.with(-1, '2020-01-01T00:00:02Z'));
+  const longer = args.with(-1, '2020-01-01T00:00:02Z');
+  expect(await shared.raftctl(longer)).toMatchObject(NEEDS_YES);
+  expect(await requests()).toBe(1);
+  const { stderr } = await shared.raftctl([...longer, '--yes']);
   expect(stderr).toMatch(/before:\s+\S+02Z\n.*ticks left out: 2 owed/s);
   expect(await requests()).toBe(2);
 });
 
-test('a retry of unconfirmed ticks asks on a terminal', async (context) => {
+test('a retry of unconfirmed ticks asks on a terminal, and else needs --yes', async (context) => {
   const schedules = [{ cron: '0 0 3 1-3 1 * 2020,2090', timezone: 'UTC' }];
   const record = { tick: '2020-01-01T03:00:00Z', schedules };
   await shared.client.put('schedule/unsure', JSON.stringify(record));
   await job('advance', 'now', 'unsure');
   const retry = terminal(context, ['job', 'retry', 'unsure', '--all-failed']);
-  const asked = expect.stringMatching(/2 of the 2 ticks may have run before\s+Continue/);
+  for (const ticks of [['--all-failed'], ['2020-01-02'], []])
+    expect(await shared.raftctl(['job', 'retry', 'unsure', ...ticks])).toMatchObject(NEEDS_YES);
+  const asked = expect.stringMatching(/may have run before:\s+\S+00Z\s+\S+00Z\s+Run them\?/);
   expect(retry('n\n')).toMatchObject({ status: 2, stdout: asked });
   expect((await job('show', 'unsure')).requests).toEqual([]);
   expect(retry('y\n')).toMatchObject({ status: 0, stdout: asked });

@@ -233,12 +233,13 @@ class Team {
       if (!/only succeeded|no failed run|already has the tick/.test(error.message))
         this.faults.add(`a request is refused: ${error}`);
     };
-    if (by === 'backfill') await this.job.backfill({ from: firstMs }).catch(refused);
-    if (by === 'all') await this.job.retry({ allFailed: true }).catch(refused);
+    if (by === 'backfill')
+      await this.job.backfill({ from: firstMs, allowRepeat: true }).catch(refused);
+    if (by === 'all') await this.job.retry({ allFailed: true, allowRepeat: true }).catch(refused);
     const open = ticks.filter((it) => ['failed', 'dropped', 'missing'].includes(it.outcome));
     for (const { date, localTime } of by === 'date' ? open : []) {
       const isOnly = open.filter((it) => it.date === date).length === 1;
-      await this.job.retry({ tick: isOnly ? date : localTime }).catch(refused);
+      await this.job.retry({ tick: isOnly ? date : localTime, allowRepeat: true }).catch(refused);
     }
     await this.cluster.advance(2_000);
   }

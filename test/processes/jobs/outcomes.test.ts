@@ -268,7 +268,8 @@ class Operator {
           this.fault('a tick is wrongly left out', scheduledAtMs);
       return period.filter((ms) => !leftOut.some(({ scheduledAtMs }) => scheduledAtMs === ms));
     };
-    const ask = () => this.#ask('backfill', { from, to: period.at(-1) }, promised);
+    const ask = () =>
+      this.#ask('backfill', { from, to: period.at(-1), allowRepeat: true }, promised);
     await Promise.all(Array.from({ length: copies }, ask));
   }
 
@@ -290,8 +291,8 @@ class Operator {
   }
 
   async retry({ what }) {
-    if (what === 'last') return this.#ask('retry', {});
-    if (what === 'all') return this.#ask('retry', { allFailed: true });
+    if (what === 'last') return this.#ask('retry', { allowRepeat: true });
+    if (what === 'all') return this.#ask('retry', { allFailed: true, allowRepeat: true });
     const tick = this.calls.findLast(({ ok }) => ok)?.tickMs;
     if (tick === undefined) return;
     this.#forced.add(tick);

@@ -209,10 +209,7 @@ test('a restored node shows its gap and its paused elections until they are repa
     expect(await tab.text('Paused by a recovery')).not.toContain('bob');
   });
   await each((tab) => tab.page.bringToFront());
-  await shell(
-    cluster,
-    forJob.find((it) => it.includes('retry')),
-  );
+  await shell(cluster, `${forJob.find((it) => it.includes('retry'))} --yes`);
   await each(async (tab) => {
     await tab.see('Ticks', '3 succeeded');
     await tab.see(HEALTH, /^1 election needs attention/);

@@ -149,7 +149,7 @@ test('ticks have their meaning, and commands that work as written', async (conte
   const ago = (days: number) => new Date(Date.now() - days * DAY_MS);
   await client.put('schedule/nightly', JSON.stringify({ tick: ago(4) }));
   await startJob(client, 'nightly', { cron: '@daily', missed: 'latest' });
-  await client.job('nightly').backfill({ from: ago(7), to: ago(6) });
+  await client.job('nightly').backfill({ from: ago(7), to: ago(6), allowRepeat: true });
   const each = await visitAs(context, cluster);
   let commands: string[] = [];
   await each(async (tab) => {

@@ -387,7 +387,7 @@ test('the billing example charges once a day through repairs, and its page shows
 
   await db.query('ALTER TABLE charges DROP CONSTRAINT declined');
   await raftctl('trigger', 'billing');
-  await raftctl('backfill', 'billing', '--from', nightsAgo(30));
+  await raftctl('backfill', 'billing', '--from', nightsAgo(30), '--yes');
   await raftctl('resume', 'billing');
   await expect
     .poll(() => rows('SELECT 1 FROM pg_locks WHERE objid = 41 AND NOT granted'))

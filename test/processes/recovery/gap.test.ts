@@ -186,7 +186,7 @@ test.for([
     );
 
     await raftctl(recovered, 'election', 'unbind', JOBS[0], `schedule/${JOBS[0]}`);
-    await raftctl(recovered, 'job', 'retry', retried, '--all-failed');
+    await raftctl(recovered, 'job', 'retry', retried, '--all-failed', '--yes');
     for (const name of skipped) await client.job(name).skip({ allFailed: true });
     for (const name of IMPORTS) {
       await client.put(`checkpoint/${name}`, `${Number(workers.of(name).at(-1)) + 1}`);

@@ -153,6 +153,7 @@ const OF_CLIENT: Wrongs = {
     ...limits((no) => client.job('j').ticks(no)),
     ...each('key', [5, ''], (key) => client.job('j').trigger({ key })),
     ...each('allFailed', ['yes'], (allFailed) => client.job('j').retry({ allFailed })),
+    ...each('allowRepeat', ['no'], (allowRepeat) => client.job('j').retry({ allowRepeat })),
     ...each('dryRun', ['no'], (dryRun) => client.job('j').backfill({ from: 0, dryRun })),
     ...each('reason', [5, null], (reason) => client.job('j').trigger({ reason })),
     ...each('tick', [null, 'today', {}], (tick) => client.job('j').retry({ tick })),

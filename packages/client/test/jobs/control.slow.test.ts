@@ -140,7 +140,11 @@ test('a backfill follows the schedule of each day, and leaves out ticks that suc
     await old.stop();
     const job = (await worker(cluster, body, { cron: '0 3 * * *' })).client.job('job');
     await cluster.jump(2 * DAY);
-    await job.backfill({ from: '2025-12-31T00:00:00Z', to: '2027-01-01T00:00:00Z' });
+    await job.backfill({
+      from: '2025-12-31T00:00:00Z',
+      to: '2027-01-01T00:00:00Z',
+      allowRepeat: true,
+    });
     await cluster.advance(1_000);
     expect(ticks).toEqual(['01-01T02:00', '01-03T03:00', '12-31T02:00', '01-02T03:00']);
     await expect(job.backfill({ from: '2026-01-01T00:00:00Z' })).rejects.toThrow('only succeeded');
@@ -153,7 +157,7 @@ test('a backfill takes turns with the schedule, and stops when it is canceled', 
     const { client } = await worker(cluster, () => cluster.advance(1_500), { cron: '@every 1s' });
     const job = client.job('job');
     await cluster.advance(500);
-    const { id } = await job.backfill({ from: '2025-12-31T23:59:00Z' });
+    const { id } = await job.backfill({ from: '2025-12-31T23:59:00Z', allowRepeat: true });
     await cluster.advance(7_000);
     expect(await job.cancel(id)).toBe(true);
     await cluster.advance(7_000);
@@ -214,7 +218,7 @@ test('a backfill that is longer than the history is not repeated', () =>
     const job = (await worker(cluster, body, DAILY)).client.job('job');
     await cluster.advance(500);
     const period = { from: Date.UTC(2026, 0, 1) - ticks * DAY };
-    await job.backfill(period);
+    await job.backfill({ ...period, allowRepeat: true });
     await cluster.until(() => calls === pauseAt);
     await expect(job.backfill(period)).rejects.toThrow('only succeeded or waiting');
     await cluster.advance(2_000);
@@ -228,6 +232,8 @@ test('a backfill warns of ticks that have no stored outcome', () =>
     await client.put('schedule/job', '{"tick":"2025-12-31T02:00:00Z","completed":2}');
     await worker(cluster, () => undefined, DAILY);
     await cluster.advance(500);
-    const { warning } = await client.job('job').backfill({ from: '2025-12-30T00:00:00Z' });
+    const { warning } = await client
+      .job('job')
+      .backfill({ from: '2025-12-30T00:00:00Z', allowRepeat: true });
     expect(warning).toMatch(/2 of these ticks, .* may have run/);
   }));

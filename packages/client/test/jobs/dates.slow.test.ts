@@ -234,7 +234,10 @@ test('a month that a trigger in a later month may have repaired gets a warning',
     await job.trigger();
     await cluster.advance(1_000);
     expect((await job.backfill({ from: '2026-03-01', dryRun: true })).unknownMs).toHaveLength(1);
-    expect(await job.retry({ tick: '2026-03-01' })).toMatchObject({ ambiguous: true });
+    await expect(job.retry({ tick: '2026-03-01' })).rejects.toThrow('may have run before');
+    expect(await job.retry({ tick: '2026-03-01', allowRepeat: true })).toMatchObject({
+      ambiguous: true,
+    });
   }));
 
 test('any past date runs once, unless a trigger has run it', () =>

@@ -250,7 +250,10 @@ test('two requests whose ticks keep failing take turns, and a canceled one is fo
       throw new Error('down');
     };
     const { job, client } = await start(fail, { retries: Infinity });
-    const requests = [await job.trigger(), await job.backfill({ from: '2026-01-01' })];
+    const requests = [
+      await job.trigger(),
+      await job.backfill({ from: '2026-01-01', allowRepeat: true }),
+    ];
     await cluster.until(() => order.length === 4);
     expect(order).toEqual(['trigger', 'backfill', 'trigger', 'backfill']);
     for (const { id } of requests) await job.cancel(id);

@@ -94,7 +94,7 @@ test('a failed tick stays visible and can be retried after a backfill replaced t
     const { client } = await worker(cluster, bill, DAILY);
     const job = client.job('job');
     await cluster.jump(3 * HOUR);
-    await job.backfill({ from: START - 110 * DAY, to: START });
+    await job.backfill({ from: START - 110 * DAY, to: START, allowRepeat: true });
     await cluster.until(() => billed.length === 110);
     await cluster.advance(100);
     expect((await client.listJobs()).jobs).toMatchObject([
@@ -193,10 +193,14 @@ test('a requested tick that always fails blocks neither the schedule nor other r
     const { billed, bill } = billing(START - 5_000);
     const job = (await worker(cluster, bill, { retries: Infinity })).client.job('job');
     await cluster.advance(500);
-    const { id } = await job.backfill({ from: START - 5_000, to: START - 5_000 });
+    const { id } = await job.backfill({
+      from: START - 5_000,
+      to: START - 5_000,
+      allowRepeat: true,
+    });
     await cluster.advance(75_000);
     expect(billed).toHaveLength(15);
-    await job.backfill({ from: START - 20_000, to: START - 10_000 });
+    await job.backfill({ from: START - 20_000, to: START - 10_000, allowRepeat: true });
     await cluster.advance(500);
     expect(billed).toHaveLength(18);
     await job.cancel(id);

@@ -188,7 +188,7 @@ function deploy(how, makeStep, { stopAt = 'c', earlier = ignore } = {}) {
     await cluster.advance(500);
     await operator.job('job').trigger();
     await cluster.advance(500);
-    await operator.job('job').backfill({ from: '2025-12-31' });
+    await operator.job('job').backfill({ from: '2025-12-31', allowRepeat: true });
     await cluster.until(() => charged.has(stopAt));
     await cluster.advance(100);
     await stop();

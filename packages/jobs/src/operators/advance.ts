@@ -1,8 +1,9 @@
 // Moves a job past ticks that may have run without a record, as between a backup and its restore.
 // Those ticks become `unconfirmed`, which is open. A tick that the option `missed` would give up
-// after an outage gets no outcome instead.
+// after an outage gets no outcome instead. In a recovery, the ticks that were already open become
+// `unconfirmed` too, because an operator may have run them since.
 
-import { withinRangeLimit, withOpenTicks } from '../stored/outcome-ranges.js';
+import { type Range, withinRangeLimit, withOpenTicks } from '../stored/outcome-ranges.js';
 import {
   coveredStateOf,
   encodeOutcomes,
@@ -50,26 +51,40 @@ export class Advances {
   /** By period, its latest ticks, newest first. */
   readonly #ticks = new Map<string, number[]>();
   #tickCount = 0;
+  readonly #cause: 'operator' | 'recovery';
 
-  /** Returns undefined if the job has already reached `toMs`. */
+  constructor(cause: 'operator' | 'recovery' = 'operator') {
+    this.#cause = cause;
+  }
+
+  /** Returns undefined if nothing changes, as for a job that has already reached `toMs`. */
   plan(keys: StoredKeys, toMs: number): AdvancePlan | undefined {
     const { record, requests } = keys;
     const { doneMs } = coveredStateOf(record);
-    if (toMs <= doneMs) return undefined;
+    const [isMoved, isRecovery] = [toMs > doneMs, this.#cause === 'recovery'];
+    if (!isMoved && !isRecovery) return undefined;
     const timeline = readableTimeline(withAllSchedules(record, keys.schedules));
-    const canceled = requests.filter(
-      (it) => it.action !== 'skip' && ticksLeft(record, it).some((ms) => ms <= toMs),
-    );
+    const mayHaveRun = (it: StoredRequest): boolean =>
+      it.openThroughMs !== undefined || ticksLeft(record, it).some((ms) => ms <= toMs);
+    const canceled = requests.filter((it) => isMoved && it.action !== 'skip' && mayHaveRun(it));
     const before = upToDate(keys.outcomes, record, keys.history, timeline);
-    const { outcomes, openedMs, missingMs } = this.#open(record, timeline, before, canceled, toMs);
+    const passed = isMoved
+      ? this.#open(record, timeline, before, canceled, toMs)
+      : { outcomes: before, openedMs: [], missingMs: [] };
+    const { openedMs, missingMs } = passed;
+    const allMissing = [...new Set([...(record.missingMs ?? []), ...missingMs])];
+    const pastMissing = allMissing.filter((ms) => ms <= Math.max(toMs, doneMs));
+    const { outcomes, doubtedMs } = isRecovery
+      ? withOpenUnconfirmed(passed.outcomes, timeline, pastMissing, record.clearedMs)
+      : { outcomes: passed.outcomes, doubtedMs: [] };
     const gap = { firstMs: Infinity, lastMs: -1, ...record.gap };
-    for (const ms of openedMs) {
+    for (const ms of openedMs.concat(doubtedMs)) {
       gap.firstMs = Math.min(gap.firstMs, ms);
       gap.lastMs = Math.max(gap.lastMs, ms);
     }
     const isChanged = outcomes !== before || missingMs.length > 0;
-    const moved = movedTo(toMs, record, timeline, canceled);
-    const allMissing = [...new Set([...(record.missingMs ?? []), ...missingMs])];
+    if (!isMoved && !isChanged) return undefined;
+    const moved = isMoved ? movedTo(toMs, record, timeline, canceled) : record;
     const next = isChanged
       ? withSummary({ ...moved, gap, missingMs: allMissing }, outcomes)
       : moved;
@@ -145,6 +160,27 @@ export class Advances {
     }
     return ticksMs.filter((ms) => ms > startMs).reverse();
   }
+}
+
+/** `doubtedMs` has the first and the last tick of each changed range that the job shows as open. */
+function withOpenUnconfirmed(
+  before: Outcomes,
+  timeline: Timeline,
+  missingMs: readonly number[],
+  clearedMs = -1,
+): { readonly outcomes: Outcomes; readonly doubtedMs: number[] } {
+  const isKnown = ({ open, ending }: Range): boolean => open > 0 && ending !== 'unconfirmed';
+  const known = [...before.scheduled, ...before.triggered].filter(isKnown);
+  const doubt = (ranges: readonly Range[]): Range[] =>
+    ranges.map((it) => (isKnown(it) ? { ...it, ending: 'unconfirmed' } : it));
+  let outcomes =
+    known.length === 0
+      ? before
+      : { ...before, scheduled: doubt(before.scheduled), triggered: doubt(before.triggered) };
+  const datesMs = missingMs.filter((ms) => !endingOf(before, ms));
+  for (const ms of datesMs) outcomes = withEnding(outcomes, timeline, ms, 'unconfirmed');
+  const endsMs = known.flatMap(({ fromMs, toMs }) => (toMs > clearedMs ? [fromMs, toMs] : []));
+  return { outcomes, doubtedMs: [...endsMs, ...datesMs] };
 }
 
 /** Keeps `running`, from which the next leader adds the interrupted attempt to the history. */

@@ -49,6 +49,7 @@ export function missingText(dates: readonly string[]): string {
 
 /** Why an operator must look before a retry. `text` formats a tick. */
 export function gapText({ firstMs, lastMs }: Gap, text: (tickMs: number) => string): string {
-  const ticks = firstMs === lastMs ? text(firstMs) : `${text(firstMs)} to ${text(lastMs)}`;
+  const [first, last] = [text(firstMs), text(lastMs)];
+  const ticks = firstMs === lastMs ? first : `the open ticks from ${first} to ${last}`;
   return `after a recovery or an advance, nothing shows whether ${ticks} ran`;
 }

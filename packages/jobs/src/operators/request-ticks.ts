@@ -4,9 +4,9 @@
 import { invalidArgument, limitExceeded } from '@raftd/protocol';
 import { dateText, dateTickOf, dayOf, dayOfDateTick } from '../timing/local-time.js';
 import { missingBetween } from '../timing/missing-dates.js';
-import { isOpen } from '../stored/outcome-ranges.js';
+import { isOpen, openIn } from '../stored/outcome-ranges.js';
 import { rangeOf, unrepairedOf, unrepairedTicks } from '../stored/outcomes.js';
-import { openSummary, openTicks } from './open-ticks.js';
+import { missingTicks, openSummary, openTicks } from './open-ticks.js';
 import { type JobRequest, recordKey, unfinishedTicks } from '../stored/records.js';
 import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import { type JobView, withSummary } from './job-view.js';
@@ -21,7 +21,7 @@ export interface Choice {
   readonly needsOutcomes?: boolean;
   /** See `JobRequest.openThroughMs`. */
   readonly openThroughMs?: number | undefined;
-  /** Those of `ticksMs` whose outcome is unknown, so that they may have run before. */
+  /** The chosen ticks whose outcome is unknown, so that they may have run before. */
   readonly unknownMs?: readonly number[];
   readonly leftOut?: readonly LeftOut[];
   /** Messages for the operator. Entries that are false are ignored. */
@@ -169,7 +169,9 @@ export function nextOpenTicks(
   return { ticksMs, openThroughMs, leftOut: pendingMs.map((ms) => leftOut(view, ms)), warnings };
 }
 
-const isUnconfirmed = (view: JobView, ms: number): boolean => view.endingOf(ms) === 'unconfirmed';
+/** Whether this open tick may have run without a record. */
+const mayHaveRun = (view: JobView, ms: number): boolean =>
+  view.endingOf(ms) === 'unconfirmed' || isMissingBeforeTrigger(view, ms);
 
 /** Chooses all open ticks. */
 export function allOpen(view: JobView, action: 'retry' | 'skip'): Choice {
@@ -182,15 +184,29 @@ export function allOpen(view: JobView, action: 'retry' | 'skip'): Choice {
     throw warnings.length > 0
       ? invalidArgument('tick', warnings.join('; '))
       : noOpenTick(view, action);
-  const unknownMs = ticksMs.filter((ms) => action === 'retry' && isMissingBeforeTrigger(view, ms));
-  const doubts = unknownMs.map((ms) => unscheduledDateWarning(view, ms));
-  const unconfirmedMs = ticksMs.filter((ms) => action === 'retry' && isUnconfirmed(view, ms));
-  return {
-    ...choice,
-    needsOutcomes: action === 'skip',
-    unknownMs: [...unknownMs, ...unconfirmedMs].sort((one, other) => one - other),
-    doubt: doubts.join('; ') || false,
-  };
+  if (action === 'skip') return { ...choice, needsOutcomes: true, unknownMs: [], doubt: false };
+  const unknownMs = [
+    ...ticksMs.filter((ms) => mayHaveRun(view, ms)),
+    ...(choice.openThroughMs === undefined ? [] : unknownAfter(view, ticksMs.at(-1) ?? 0)),
+  ];
+  const doubts = ticksMs
+    .filter((ms) => isMissingBeforeTrigger(view, ms))
+    .map((ms) => unscheduledDateWarning(view, ms));
+  return { ...choice, needsOutcomes: false, unknownMs, doubt: doubts.join('; ') || false };
+}
+
+/** The first open ticks that may have run, of those that the leader adds to a request later. */
+function unknownAfter(view: JobView, afterMs: number): readonly number[] {
+  const { outcomes, timeline, record, nowMs } = view;
+  const ranges = [...outcomes.scheduled, ...outcomes.triggered].filter(
+    ({ ending, toMs }) => ending === 'unconfirmed' && toMs > afterMs,
+  );
+  const unconfirmed = Iterator.from(ranges).flatMap((range) => openIn(range, timeline));
+  return Iterator.from([unconfirmed, missingTicks(record, nowMs)])
+    .flatMap((ticksMs) => ticksMs)
+    .filter((ms) => ms > afterMs && !view.isPending(ms) && mayHaveRun(view, ms))
+    .take(REQUEST_TICKS_MAX)
+    .toArray();
 }
 
 /** Searches one range of outcomes at a time, because a job can have very many open ticks. */
@@ -251,7 +267,8 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   if (isUnscheduledDate(view, tickMs) || view.outcomeOf(tickMs) === 'missing') {
     if (tickMs > view.nowMs + 1_000) throw refuse('has not begun yet');
     const left = given === undefined && openTicksLeft(view, 'retry', tickMs);
-    return { ticksMs: [tickMs], doubt: unscheduledDateWarning(view, tickMs) || left };
+    const doubt = unscheduledDateWarning(view, tickMs) || left;
+    return { ticksMs: [tickMs], doubt, ...(mayHaveRun(view, tickMs) && { unknownMs: [tickMs] }) };
   }
   if (!hasEnded(view, tickMs)) {
     if (!view.timeline.has(tickMs)) throw refuse('is not a tick of the job');
@@ -261,7 +278,7 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   if (view.endingOf(tickMs) === 'succeeded' && !force)
     throw refuse('has succeeded, so it runs again only with the option force (--force in raftctl)');
   const doubt = given === undefined && openTicksLeft(view, 'retry', tickMs);
-  const unknownMs = isUnconfirmed(view, tickMs) ? [tickMs] : [];
+  const unknownMs = mayHaveRun(view, tickMs) ? [tickMs] : [];
   return { ticksMs: [tickMs], needsOutcomes: force || view.isAhead(tickMs), doubt, unknownMs };
 }
 
@@ -354,10 +371,7 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
     throw invalidArgument('from', whyEmpty());
   }
   const unknownMs = ticksMs.filter(
-    (ms) =>
-      view.outcomeOf(ms) === 'unknown' ||
-      isUnconfirmed(view, ms) ||
-      isMissingBeforeTrigger(view, ms),
+    (ms) => view.outcomeOf(ms) === 'unknown' || mayHaveRun(view, ms),
   );
   return {
     ticksMs,

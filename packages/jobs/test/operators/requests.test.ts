@@ -163,7 +163,7 @@ test.each([
     'ss',
     { ...MOVED, added: { [at(3) + 7]: 's' } },
     date(2),
-    takes([dateTick(2)], { doubt: has('a later trigger') }),
+    takes([dateTick(2)], { unknownMs: [dateTick(2)], doubt: has('a later trigger') }),
   ],
   ['ss', { ...MOVED, added: { [at(3) + 7]: 'k' } }, date(2), takes([dateTick(2)])],
   ['ss', { ...MOVED, added: { [at(1) + 7]: 's' } }, date(2), takes([dateTick(2)])],

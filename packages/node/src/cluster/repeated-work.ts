@@ -38,7 +38,7 @@ export function gapEdits(state: State, nowMs: number): GapEdits {
     keys.set(key, value);
   };
   const opened: string[] = [];
-  const advances = new Advances();
+  const advances = new Advances('recovery');
   for (const [name, record] of jobsIn(state)) {
     const plan = advances.plan(keysOfJob(state, name, record), nowMs);
     if (plan === undefined) continue;
