@@ -1,9 +1,11 @@
 // The file from `raftctl cert secret`. manual/how-tos.test.ts replaces it and restores with it.
 
 import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
 
 import { startNode } from '@raftd/node';
 import { allocatePorts, Certificates, startCluster } from '@raftd/scripts';
@@ -81,15 +83,52 @@ test("a node's certificate names the hosts of --http-hosts, as for a load balanc
     raftctl(addressesOf(cluster), 'auth status', { RAFTD_TLS_SERVER_NAME: name });
   for (const name of ['raftd.example.com', 'raftd.internal.test', 'localhost'])
     expect(await status(name)).toMatchObject({ code: 0 });
-  expect((await status('other.example.com')).stderr).toContain('wrong name');
+  expect((await status('other.example.com')).stderr).toMatch(/wrong name.*--http-hosts/);
   expect(logged(cluster.node('n1'), 'setting_warning')).toEqual([]);
 });
 
-test('an embedded node and its client take the text of the secret in place of a path', async () => {
-  vi.stubEnv('RAFTD_SECRET_FILE', read(SECRET));
+test('a node on all interfaces is named by each of its addresses', async () => {
+  const [port] = await allocatePorts(1);
+  await using node = await startNode({
+    listen: `0.0.0.0:${port}`,
+    dataDir: join(scratch, 'wildcard'),
+    secretFile: SECRET,
+    httpHosts: ['2001:db8::1', '[2001:db8::2]:443'],
+    logLevel: 'silent',
+  });
+  const socket = connectTls({ host: '127.0.0.1', port, ca: read(CA) });
+  await once(socket, 'secureConnect');
+  const certificate = socket.getPeerX509Certificate();
+  socket.destroy();
+  const own = Object.values(networkInterfaces()).flatMap((all) => all.map((it) => it.address));
+  const unnamed = [...own, '2001:db8::1', '2001:db8::2'].filter((it) => !certificate.checkIP(it));
+  expect([node.id, unnamed]).toEqual(['n1', []]);
+});
+
+test.each([
+  [2, 'would start a new single node cluster'],
+  [-12, 'would start a new single node cluster'],
+  [-48, 'more than a day old'],
+  [48, 'check the clocks'],
+])('a secret from a clock that is %d h ahead is valid', async (hours, says) => {
+  const file = join(scratch, `clock${hours}.secret`);
+  const shift = `const { now } = Date; Date.now = () => now() + ${hours * 3_600_000}`;
+  const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(shift)}`;
+  await run('raftctl', ['cert', 'secret', file], { environment: { NODE_OPTIONS } });
+  const place = ['--listen', '0.0.0.0:7400', '--data-dir', join(scratch, 'none')];
+  const checked = await run('raftd', ['--check-config', '--secret-file', file, ...place]);
+  expect(checked).toMatchObject({ code: 0, stdout: expect.stringContaining(says) });
+});
+
+test.each([
+  ['with line breaks', (text) => text],
+  ['in one line', (text) => text.replaceAll('\n', '\\n')],
+  ['in quotes', (text) => JSON.stringify(text)],
+])('an embedded node and its client take the text of the secret %s', async (form, written) => {
+  vi.stubEnv('RAFTD_SECRET_FILE', written(read(SECRET)));
   await using node = await startNode({
     listen: `127.0.0.1:${(await allocatePorts(1))[0]}`,
-    dataDir: join(scratch, 'embedded'),
+    dataDir: join(scratch, form),
     secretFile: process.env.RAFTD_SECRET_FILE,
     logLevel: 'silent',
   });
@@ -121,14 +160,20 @@ test('the secret is replaced while a lock stays held, and the old one is then re
   await using worker = await connect(endpoints, { ...SLOW, tls: { ca }, auth: { token } });
   const lock = await worker.lock('report').acquire({ ttlMs: 60_000 });
   writeFileSync(ca, read(CA) + read(`${next}.crt`));
+  await using thief = await connect(endpoints, { tls: { ca, cert: SECRET, key: SECRET } });
   for (const secrets of [[SECRET, next], [next, SECRET], [next]]) {
     const reloads = () => cluster.ids.map((id) => logged(cluster.node(id), 'tls_reloaded').length);
     const before = reloads();
+    await thief.put('still trusted', '');
     writeFileSync(file, secrets.map(read).join(''));
     await expect.poll(reloads).toEqual(before.map((count) => count + 1));
     const status = await raftctl(endpoints, 'auth status', { RAFTD_SECRET_FILE: file });
     expect(status.stdout).toContain('you are admin');
   }
+  const stolen = () => thief.get('still trusted', { timeoutMs: 2_000 }).then(String, String);
+  await expect.poll(stolen, { timeout: 20_000 }).toContain('RaftdError');
+  await lock.guard.put('report', 'kept');
+  expect(await stolen()).toContain('RaftdError');
   writeFileSync(ca, read(`${next}.crt`));
   for (const id of cluster.ids) {
     expect(logged(cluster.node(id), 'tls_trust_changed')).toEqual([]);

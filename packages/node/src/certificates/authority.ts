@@ -27,13 +27,15 @@ const CA_DAYS = 3_650;
 /** RFC 5280 reserves this date for certificates that do not expire. */
 const NEVER = new Date('9999-12-31T23:59:59Z');
 
-/** `days` may be `Infinity`. */
+/** With `Infinity` days, it is valid whatever a clock says. */
 export async function createAuthority(days: number = CA_DAYS): Promise<KeyPair> {
   const keys = await newKeys();
+  // A CA that is valid at any time has its date in its name, for `caAgeMs`.
+  const made = days === Infinity ? ` of ${new Date(Date.now()).toISOString()}` : '';
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     // The name has a random suffix, because two CAs are trusted during a rotation and their names
     // must differ.
-    name: [{ CN: [`${CA_NAME} ${randomBytes(4).toString('hex')}`] }],
+    name: [{ CN: [`${CA_NAME} ${randomBytes(4).toString('hex')}${made}`] }],
     ...validity(days),
     keys,
     signingAlgorithm: ALGORITHM,
@@ -73,7 +75,7 @@ export class Authority {
     return new Authority(new x509.X509Certificate(own.toString()), signer);
   }
 
-  /** `days` may be `Infinity`. */
+  /** With `Infinity` days, it is valid whatever a clock says. */
   async issue({ name, hosts }: Subject, days: number): Promise<KeyPair> {
     const keys = await newKeys();
     const { serverAuth, clientAuth } = x509.ExtendedKeyUsage;
@@ -83,8 +85,6 @@ export class Authority {
       subject: [...(hosts ? [{ OU: [NODE_UNIT] }] : []), { CN: [name] }],
       issuer: this.#certificate.subjectName,
       ...validity(days),
-      // A node issues its own certificate, which must be valid even if the node's clock is ahead.
-      ...(days === Infinity && { notBefore: this.#certificate.notBefore }),
       publicKey: keys.publicKey,
       signingKey: this.#key,
       signingAlgorithm: { ...ALGORITHM, name: this.#key.algorithm.name },
@@ -105,9 +105,9 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
 }
 
 function validity(days: number): { notBefore: Date; notAfter: Date } {
+  if (days === Infinity) return { notBefore: new Date(0), notAfter: NEVER };
   const now = Date.now();
-  const notAfter = days === Infinity ? NEVER : new Date(now + days * DAY_MS);
-  return { notBefore: new Date(now - BACKDATED_MS), notAfter };
+  return { notBefore: new Date(now - BACKDATED_MS), notAfter: new Date(now + days * DAY_MS) };
 }
 
 function pairOf(certificate: x509.X509Certificate, keys: webcrypto.CryptoKeyPair): KeyPair {

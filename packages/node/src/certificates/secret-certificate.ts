@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { hostname } from 'node:os';
+import { hostname, networkInterfaces } from 'node:os';
 import { domainToASCII } from 'node:url';
 import { parseClusterSecret, type Pems, readClusterSecret } from '@raftd/transport';
 import { isWildcard, LOOPBACK_HOSTS, parseHostPort } from '../settings/addresses.js';
@@ -25,12 +25,23 @@ export function secretCertificate(settings: RaftdSettings, source: string): () =
 
 function hostsOf(settings: RaftdSettings): readonly string[] {
   const { id, advertise, listen, httpHosts = [] } = settings;
-  const named = [advertise, peerAddress(settings), ...httpHosts].map(
-    (address) => parseHostPort(address)?.host ?? address.replace(/:\d+$/, ''),
+  const named = [advertise, peerAddress(settings), ...httpHosts].map((address) =>
+    isIP(address) === 0
+      ? (parseHostPort(address)?.host ?? address.replace(/:\d+$|^\[|\]$/g, ''))
+      : address,
   );
-  const bound = listen.host === '::' || isWildcard(listen.host) ? [] : [listen.host];
+  const bound = listen.host === '::' || isWildcard(listen.host) ? ownAddresses() : [listen.host];
   const hosts = [...named, ...bound, id, hostname(), ...LOOPBACK_HOSTS].map((host) =>
     isIP(host) === 0 ? domainToASCII(host) : host.replace(/%.*/, ''),
   );
   return [...new Set(hosts)].filter((host) => host !== '' && host !== '*');
+}
+
+function ownAddresses(): readonly string[] {
+  try {
+    return Object.values(networkInterfaces()).flatMap((all = []) => all.map((it) => it.address));
+  } catch {
+    // A sandbox may forbid the netlink socket that lists them.
+    return [];
+  }
 }

@@ -30,7 +30,10 @@ export async function firstStartOf(
   if (await isAllOnLoopback(settings)) return { allowedBy: 'loopback' };
   if (certificates === undefined)
     return { refusal: 'it has an address beyond loopback, and no new secret or CA' };
-  if (caAgeMs(certificates.current, Date.now()) < NEW_CA_MS) return { allowedBy: 'new-ca' };
+  const ageMs = caAgeMs(certificates.current, Date.now());
+  if (Math.abs(ageMs) < NEW_CA_MS) return { allowedBy: 'new-ca' };
+  // A clock that is far behind must not make an old secret look new.
+  if (ageMs < 0) return { refusal: 'its secret is dated more than a day ahead (check the clocks)' };
   return { refusal: 'its secret or CA is more than a day old' };
 }
 

@@ -4,6 +4,7 @@ import type { Pems } from '../tls/certificates.js';
 import { certificateRefusal } from '../tls/identity.js';
 import { createTlsServer } from '../tls/tls-server.js';
 import { idOf } from './connection-limits.js';
+import { TrustedSockets } from './trusted-sockets.js';
 
 export interface ListenerTls {
   /** Returns the current certificates. Return a new object to change them for new connections. */
@@ -45,10 +46,13 @@ export class PortMultiplexer {
   /** The sockets that this class must close: all except those handed to the HTTP/1 server. */
   readonly #own = new Map<string, Socket>();
   readonly #waitingForTls: Socket[] = [];
+  readonly #trusted: TrustedSockets | undefined;
   #tls: { readonly pems: Pems; readonly server: Server } | undefined;
 
   constructor(options: MultiplexerOptions) {
     this.#options = options;
+    const { tls } = options;
+    this.#trusted = tls && new TrustedSockets(() => tls.pems());
   }
 
   /** Reads the first bytes of a new socket, and passes the socket on according to its protocol. */
@@ -75,6 +79,7 @@ export class PortMultiplexer {
   }
 
   close(): void {
+    this.#trusted?.close();
     for (const socket of this.#own.values()) socket.destroy();
   }
 
@@ -115,6 +120,7 @@ export class PortMultiplexer {
       socket.on('error', () => socket.destroy());
       // Renegotiation would let the client replace its certificate after it was verified.
       socket.disableRenegotiation();
+      this.#trusted?.add(socket, pems);
       if (!onSecured(socket)) socket.destroy();
       else if (socket.alpnProtocol !== 'h2') this.#toHttp1(socket);
       else if (http2 === undefined || certificateRefusal(socket)) socket.destroy();

@@ -102,7 +102,8 @@ function readPem(field: Field, source: PemSource): string {
   // Use `TextDecoder`, because it drops a leading byte order mark.
   if (source instanceof Uint8Array) return new TextDecoder().decode(source);
   if (typeof source !== 'string') throw new CertificateError(field, 'must be PEM data or a path');
-  if (source.includes('-----BEGIN ')) return source;
+  // A variable that must be one line, as in `docker --env-file`, has `\n` for each line break.
+  if (source.includes('-----BEGIN ')) return source.replace(/(\\r)?\\n/g, '\n');
   // If `key` has no dot, it may be the private key itself and not a file name, so keep it out of
   // the error.
   const from = field === 'key' && !source.includes('.') ? '' : ` from ${source}`;

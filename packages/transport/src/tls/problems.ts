@@ -3,7 +3,10 @@ import { errorBody, type ErrorBody } from '@raftd/protocol';
 /** The HTTP header in the response to an unencrypted request on a port that requires TLS. */
 export const TLS_REQUIRED_HEADER = 'raftd-tls-required';
 
-const UNTRUSTED = 'it is not signed by a trusted CA; check --tls-ca';
+const UNTRUSTED =
+  'it is not signed by a trusted CA; check --tls-ca, or whether the secret was replaced';
+
+const ADD_NAME = 'A node with a secret gets further names from --http-hosts';
 
 const PROBLEMS: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: 'it has expired, or its CA has',
@@ -35,7 +38,9 @@ export function tlsError(failure: NodeJS.ErrnoException, address: string): Error
     return errorBody('TLS_FAILED', message, { address, reason: 'NOT_TLS' });
   }
   const isWrongName = reason === 'ERR_TLS_CERT_ALTNAME_INVALID';
-  const problem = isWrongName ? `it has the wrong name. ${failure.message}` : PROBLEMS[reason];
+  const problem = isWrongName
+    ? `it has the wrong name. ${failure.message}. ${ADD_NAME}`
+    : PROBLEMS[reason];
   if (problem === undefined) return undefined;
   const message = `rejected the certificate of ${address}: ${problem}`;
   return errorBody('TLS_FAILED', message, { address, reason });
