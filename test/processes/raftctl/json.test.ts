@@ -48,7 +48,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
     await waiting('moved', 'next');
     return ['moved', '--to', 'next'];
   },
-  'election pause': () => ['paused'],
+  'election pause': () => ['paused', '--new'],
   'election resume': () => ['paused'],
   'fence advance': async () => ['resource', 'fenced', await held('fenced')],
   'fence sql': () => ['postgres'],
@@ -67,7 +67,14 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   },
   'job trigger': () => ['failed'],
   'job skip': () => ['failed', '2100-01-01T00:00:00Z'],
-  'job backfill': () => ['failed', '--from', '2020-01-01T00:00Z', '--to', '2020-01-01T00:01Z'],
+  'job backfill': () => [
+    'failed',
+    '--from',
+    '2020-01-01T00:00Z',
+    '--to',
+    '2020-01-01T00:01Z',
+    '--yes',
+  ],
   'job cancel': async () => [
     'failed',
     '--request',

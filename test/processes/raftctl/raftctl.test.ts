@@ -216,6 +216,8 @@ test('an operator evicts, transfers, pauses, resumes and sees why leaders change
   const evict = ['evict', name, '--expect-token', second, '--now', '--reason', 'again'];
   expect(await json('election', ...evict)).toMatchObject({ waitMs: 0 });
   await leaderBecomes(name, next);
+  const mistyped = await raftctl('election', 'pause', `${name}x`);
+  expect(mistyped).toMatchObject({ code: 3, stderr: expect.stringContaining('add --new') });
   expect(await json('election', 'pause', name, '--reason', 'stop')).toMatchObject({ paused: true });
   const paused = await raftctl('election', 'pause', name, '--reason', 'other');
   expect(paused).toMatchObject({

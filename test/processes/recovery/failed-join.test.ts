@@ -1,11 +1,14 @@
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { join } from 'node:path';
 import { type Client, connect } from '@raftd/client';
-import { type LocalCluster, startCluster } from '@raftd/scripts';
+import { allocatePorts, type LocalCluster, startCluster } from '@raftd/scripts';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 
-import { untilVoters } from '../../src/index.js';
+import { BIN } from '../../src/execute.js';
+import { PATIENT, run, untilVoters } from '../../src/index.js';
 import { logged } from '../../src/logged.js';
 import { shrink } from '../../src/members.js';
 import { startUnreachable } from '../../src/recovery/misjoin.js';
@@ -135,4 +138,31 @@ describe('a node that joined with a wrong address', () => {
     expect(cluster.node('n2').stderr).toContain('--rejoin');
     expect(await members()).toEqual(['n1 voter']);
   });
+});
+
+test('a new node that the cluster does not reach names its address', async () => {
+  cluster = await startCluster({ nodes: 1, flags: PATIENT });
+  client = await connect(cluster.endpoints, { timeoutMs: 60_000, callTimeoutMs: 60_000 });
+  const [wrong, listen] = (await allocatePorts(2)).map((port) => `127.0.0.1:${port}`);
+  await client.members.add({ id: 'n2', address: wrong });
+  const place = ['--id', 'n2', '--data-dir', cluster.dataDirectory('n2'), '--listen', listen];
+  const flags = [...place, '--advertise', wrong, '--join', cluster.endpoints];
+  const node = spawn(join(BIN, 'raftd'), flags, { stdio: ['ignore', 'ignore', 'pipe'] });
+  const exited = once(node, 'exit');
+  try {
+    let stderr = '';
+    node.stderr.on('data', (text) => (stderr += text));
+    await expect.poll(() => stderr).toContain(`it at ${wrong}`);
+  } finally {
+    node.kill();
+    await exited;
+  }
+});
+
+test('the start command for a node on another host has a data directory', async () => {
+  cluster = await startCluster({ nodes: 1, flags: PATIENT });
+  client = await connect(cluster.endpoints, { timeoutMs: 60_000, callTimeoutMs: 60_000 });
+  const add = ['member', 'add', 'n2', 'n2.invalid:7400'];
+  const { stderr } = await run('raftctl', ['--endpoints', cluster.endpoints, ...add]);
+  expect(stderr).toContain('raftd --id n2 --data-dir /var/lib/raftd --advertise n2.invalid:7400');
 });

@@ -86,7 +86,7 @@ test("operators' commands on elections and on the leases of others are audited",
   await expectCommand('set e --lock-delay 0s', 'configure');
   await expectCommand('bind e e/', 'bind');
   await expectCommand('unbind e e/', 'bind');
-  await expectCommand('pause e', 'pause');
+  await expectCommand('pause e --new', 'pause');
   await expectCommand('resume e', 'resume');
   await expectCommand(`evict e --now --expect-token ${(await lead()).token}`, 'evict');
   const first = await lead();

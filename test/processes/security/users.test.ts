@@ -140,7 +140,10 @@ test('raftctl exits with code 7 when it is denied, and the nodes log the user', 
     expect(code, `${args}: ${stderr}`).toBe(7);
     if (args[0] === 'snapshot') expect(stderr).toContain('user cli lacks the admin permission');
   }
-  await raftctl(['election', 'pause', 'paused', ...cluster.certificates.flags('admin')], wrong);
+  await raftctl(
+    ['election', 'pause', 'paused', '--new', ...cluster.certificates.flags('admin')],
+    wrong,
+  );
   expect((await admin.election('paused').history()).handOvers).toMatchObject([{ user: 'admin' }]);
   for (const [event, fields] of [
     ['audit', { action: 'election-pause', user: 'admin', outcome: 'ok' }],

@@ -6,6 +6,7 @@ import {
   NODE_ID_RULE,
   parseAddress,
   parseHostPort,
+  shellWord,
 } from '@raftd/node/internal/values';
 import { isLoopback } from '@raftd/transport';
 import type { Command } from 'commander';
@@ -82,12 +83,17 @@ function hasJoined({ incarnation }: ConfigurationMember): boolean {
 function printStartCommand({ id, address }: NewMember, globals: GlobalOptions): void {
   const { endpoints } = globals;
   const isTls = tlsOf(globals) !== undefined;
-  const command = `raftd --id ${id} --advertise ${address} --join`;
+  const isLocal = isLoopback(parseHostPort(address)?.host ?? '');
+  // Nodes on one machine, as in development, keep their data apart in the working directory.
+  const place = isLocal ? '' : ' --data-dir /var/lib/raftd';
+  const command = `raftd --id ${id}${place} --advertise ${shellWord(address)} --join`;
   const files = process.env['RAFTD_SECRET_FILE']
     ? '--secret-file raftd.secret'
     : `--tls-ca tls/ca.crt --tls-cert tls/${id}.crt --tls-key tls/${id}.key`;
-  const insecure = isLoopback(parseHostPort(address)?.host ?? '') ? '' : ' --insecure';
-  const rest = isTls ? `${endpoints.replace('ws://', 'wss://')} ${files}` : endpoints + insecure;
+  const insecure = isLocal ? '' : ' --insecure';
+  const rest = isTls
+    ? `${shellWord(endpoints.replace('ws://', 'wss://'))} ${files}`
+    : shellWord(endpoints) + insecure;
   process.stderr.write(`start the new node with: ${command} ${rest}\n`);
 }
 

@@ -49,8 +49,9 @@ export function addInterventionCommands(election: Command, globals: () => Global
   election
     .command('pause <NAME>')
     .description('end the current leadership and elect no leader until `election resume`')
+    .option('--new', 'also pause a name that no election has now, such as that of a free lock')
     .option(...REASON, '')
-    .action((name: string, options: ReasonOption) => pause(name, options, globals()));
+    .action((name: string, options: PauseOptions) => pause(name, options, globals()));
   election
     .command('resume <NAME>')
     .description('resume a paused election; exit code 3 if it is not paused')
@@ -89,9 +90,19 @@ function transfer(name: string, options: TransferOptions, globals: GlobalOptions
   });
 }
 
-function pause(name: string, options: ReasonOption, globals: GlobalOptions): Promise<void> {
+type PauseOptions = ReasonOption & { readonly new?: boolean };
+
+function pause(
+  name: string,
+  { new: isNew, ...options }: PauseOptions,
+  globals: GlobalOptions,
+): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
+    if (isNew !== true && (await election.show()) === undefined) {
+      const advice = 'check the name with "raftctl election ls", or add --new to pause it anyway';
+      throw new ExitError(EXIT.notFound, `election '${name}' does not exist; ${advice}`);
+    }
     const ended = await election.pause(options);
     // The pause succeeded, so a failed history lookup must not fail the command.
     const history = await election.history({ limit: 1 }).catch(() => undefined);
