@@ -7,6 +7,8 @@ import type { RaftObserver } from './metrics/raft-observer.js';
 
 /** The state of a node's scheduled backups. */
 export interface BackupStatus {
+  /** Whether the backups would be lost with the data, as they are without `--backup-dir`. */
+  readonly isInDataDirectory: boolean;
   readonly intervalMs: number;
   /** The age of the newest backup. If there is none, the time since the node started. */
   readonly ageMs: number;
@@ -34,7 +36,7 @@ export interface NodeSources {
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
   readonly tlsMode: 'off' | 'optional' | 'required';
-  /** Undefined without `--backup-dir`. */
+  /** Undefined with `--backup-dir off`. */
   readonly backups?: { status(): BackupStatus } | undefined;
   /** Unix time at which the node's certificate expires. Undefined without TLS. */
   certificateExpiryMs(): number | undefined;

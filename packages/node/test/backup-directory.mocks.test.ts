@@ -55,6 +55,25 @@ test('a node keeps its newest files, and touches no others', async () => {
   expect(statSync(last.file).mode & 0o777).toBe(process.platform === 'win32' ? 0o666 : 0o600);
 });
 
+test('the default directory keeps few files, also of earlier clusters', async () => {
+  const own = (cluster) => series({ cluster, isDefault: true });
+  await storeBackup(own('old'), backup(8), chunks);
+  await storeBackup(own('old'), backup(9), chunks);
+  await storeBackup(own('new'), backup(1), chunks);
+  expect(names().map((name) => name.slice(17))).toEqual(['new-1-n1.backup', 'old-9-n1.backup']);
+  await storeBackup(own('new'), backup(2), chunks);
+  expect(names().map((name) => name.slice(17))).toEqual(['new-1-n1.backup', 'new-2-n1.backup']);
+});
+
+test('default backups give their space to the data, except the newest', async () => {
+  const own = series({ isDefault: true });
+  for (const index of [1, 2, 3]) await storeBackup(own, backup(index, { keep: 5 }), chunks);
+  const newest = names().at(-1);
+  const tooLarge = backup(4, { keep: 5, reserveBytes: 2 ** 60 });
+  await expect(storeBackup(own, tooLarge, chunks)).rejects.toThrow('disk of the data directory');
+  expect(names()).toEqual([newest]);
+});
+
 test.each([
   ['is cut off', {}, chunks.slice(0, -1), /is damaged/],
   ['is altered', {}, chunks.with(1, Buffer.from(chunks[1]).fill(0, 9)), /is damaged/],

@@ -137,8 +137,8 @@ const BACKUPS: Record<string, Record<string, Action>> = {
     '`raftctl doctor`, the alerts': async ({ site }) =>
       expect(await site.admin('raftctl doctor || true')).toContain('nothing shows whether'),
     // recovery/gap.test.ts runs these commands.
-    'run them with `raftctl job retry': ignore,
-    'first run those with `raftctl job backfill': ignore,
+    'has run with `raftctl job skip': ignore,
+    'run the others with `raftctl job retry': ignore,
     'Correct its key with `raftctl put checkpoint/NAME JSON`': ({ site }) =>
       site.admin(`raftctl put checkpoint/billing '{"done":2}'`),
     'Then run `raftctl election resume NAME`': ({ site }) =>

@@ -88,7 +88,7 @@ test.each(['"PATH"', "'PATH'", ' "PATH" ', 'PATH '])('every path may be written 
 
 test.each([
   ['false', 'is not a directory name'],
-  ['Off', 'is not a directory name'],
+  ['None', 'is not a directory name'],
   ['undefined', 'is not a directory name'],
   ['""', 'is empty'],
   ['"/srv" # data', 'starts with a quote'],
@@ -490,9 +490,12 @@ test('existing data under a directory named ~ is still found', () => {
 });
 
 describe('backups and directories', () => {
-  test('backups need only a directory', () => {
-    expect(settingsOf([]).backups).toBeUndefined();
-    const backups = { directory: resolve('/b'), intervalMs: 3_600_000, keep: 24 };
+  test('backups are in the data directory, unless another is named or they are off', () => {
+    const byDefault = settingsOf(['--data-dir', '/d']);
+    expect(byDefault.backups).toMatchObject({ directory: resolve('/d/backups'), keep: 5 });
+    expect(settingsWarnings(byDefault)).toEqual([]);
+    expect(settingsOf(['--config', configFile({ 'backup-dir': 'Off' })]).backups).toBeUndefined();
+    const backups = { directory: resolve('/b'), isDefault: false, intervalMs: 3_600_000, keep: 24 };
     expect(settingsOf(['--backup-dir', '/b']).backups).toEqual(backups);
     const path = configFile({ 'backup-dir': '/b', 'backup-interval': '7d', 'backup-keep': 3 });
     expect(settingsOf(['--config', path]).backups).toMatchObject({
@@ -504,7 +507,8 @@ describe('backups and directories', () => {
   });
 
   test.each([
-    ['--backup-keep 3', '--backup-dir is missing'],
+    ['--backup-dir off --backup-keep 3', 'has no effect while --backup-dir is off'],
+    ['--backup-dir false', 'write off to save no backups'],
     ['--backup-dir b --backup-keep 0', 'from 1 to 9999'],
     ['--backup-dir b --backup-interval 60', 'from 1s to 596h'],
     ['--backup-dir b --backup-interval 10ms', 'from 1s to 596h'],

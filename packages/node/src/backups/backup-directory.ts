@@ -10,6 +10,11 @@ export interface BackupSeries {
   /** Undefined stands for every cluster. A backup cannot be stored in such a series. */
   readonly cluster: string | undefined;
   readonly node: string;
+  /**
+   * Whether the directory is the one in the node's data directory. The node's files of earlier
+   * clusters then count as its oldest, and old files are deleted when the data needs their space.
+   */
+  readonly isDefault?: boolean;
 }
 
 export interface NewBackup {
@@ -52,7 +57,7 @@ export async function newestBackup(series: BackupSeries): Promise<StoredBackup |
   return { file, takenAtMs, index, sizeBytes: (await stat(file)).size };
 }
 
-/** Stores and verifies a backup. Older ones are deleted only after that has succeeded. */
+/** Stores and verifies a backup. The one before it is deleted only after that has succeeded. */
 export async function storeBackup(
   series: BackupSeries,
   backup: NewBackup,
@@ -62,11 +67,19 @@ export async function storeBackup(
   const { takenAtMs, index, keep } = backup;
   const time = new Date(takenAtMs).toISOString().replace(/[-:]|\.\d+/g, '');
   const file = join(directory, `${time}-${cluster}-${index}-${node}.backup`);
+  // A data directory that was deleted must not come back.
+  if (series.isDefault) await stat(backup.dataDirectory);
   const created = await mkdir(directory, { recursive: true, mode: 0o700 });
   if (created !== undefined) syncOutputDirectory(directory, created);
-  const earlier = await list(series);
-  await remove(earlier.filter(({ isUnfinished }) => isUnfinished));
-  await assertRoom(directory, backup, backup.sizeBytes);
+  const own = await list(series);
+  const all = series.isDefault ? await list({ ...series, cluster: undefined }) : [];
+  const others = all.filter((one) => !own.some((it) => it.file === one.file));
+  const listed = [...own, ...others.sort((one, other) => other.takenAtMs - one.takenAtMs)];
+  await remove(listed.filter(({ isUnfinished }) => isUnfinished));
+  const earlier = listed.filter((one) => !one.isUnfinished && one.file !== file);
+  while (series.isDefault && earlier.length > 1 && (await lackOfRoom(directory, backup)))
+    await remove(earlier.splice(-1));
+  await assertRoom(directory, backup);
   const { sizeBytes } = await writeBackupFile(file, async (write) => {
     let bytes = 0;
     for await (const chunk of chunks) {
@@ -74,10 +87,10 @@ export async function storeBackup(
       bytes += chunk.length;
     }
     // Other nodes may have written to the same disk meanwhile.
-    await assertRoom(directory, backup, 0);
+    await assertRoom(directory, { ...backup, sizeBytes: 0 });
     return { sizeBytes: bytes };
   });
-  await remove(earlier.filter((one) => !one.isUnfinished && one.file !== file).slice(keep - 1));
+  await remove(earlier.slice(keep - 1));
   return { file, takenAtMs, index, sizeBytes };
 }
 
@@ -103,16 +116,21 @@ async function remove(files: readonly Listed[]): Promise<void> {
 }
 
 /** Keeps backups from filling the data disk, which would stop the cluster's writes. */
-async function assertRoom(directory: string, backup: NewBackup, bytes: number): Promise<void> {
+async function assertRoom(directory: string, backup: NewBackup): Promise<void> {
+  const problem = await lackOfRoom(directory, backup);
+  if (problem !== undefined) throw new Error(problem);
+}
+
+async function lackOfRoom(directory: string, backup: NewBackup): Promise<string | undefined> {
   const stats = await statfs(directory);
   const { type } = stats;
   const mayShareSpace = POOLED.includes(type)
     ? type === (await statfs(backup.dataDirectory)).type
     : (await stat(directory)).dev === (await stat(backup.dataDirectory)).dev;
-  if (!mayShareSpace) return;
-  if (freeBytesOf(stats) - bytes >= backup.reserveBytes) return;
-  throw new Error(
+  if (!mayShareSpace || freeBytesOf(stats) - backup.sizeBytes >= backup.reserveBytes)
+    return undefined;
+  return (
     `${directory} may be on the disk of the data directory, where backups leave ` +
-      `${formatSize(backup.reserveBytes)} free; it has ${formatSize(freeBytesOf(stats))}`,
+    `${formatSize(backup.reserveBytes)} free; it has ${formatSize(freeBytesOf(stats))}`
   );
 }

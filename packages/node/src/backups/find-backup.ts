@@ -1,5 +1,5 @@
 import type { RaftdSettings } from '../settings/settings.js';
-import type { StoredBackup } from './backup-directory.js';
+import { newestBackup, type StoredBackup } from './backup-directory.js';
 import { BackupProcess, TASK_LIMIT_MS } from './backup-process.js';
 
 /**
@@ -12,5 +12,7 @@ export async function findBackup(
 ): Promise<StoredBackup | undefined> {
   if (backups === undefined) return undefined;
   const series = { directory: backups.directory, cluster, node };
+  // If this directory hangs, so does the node's log.
+  if (backups.isDefault) return await newestBackup(series);
   return await new BackupProcess({ series }, TASK_LIMIT_MS).result;
 }

@@ -3,13 +3,17 @@ import { backupHeader } from '@raftd/protocol';
 import type { BackupStatus } from '@raftd/monitor';
 import type { Logger, Server, StateSnapshot } from '@raftd/server';
 import type { BackupSettings } from '../settings/backup-settings.js';
-import type { RaftdSettings } from '../settings/settings.js';
+import { hasBackupsInData, type RaftdSettings } from '../settings/settings.js';
 import type { BackupSeries, StoredBackup } from './backup-directory.js';
+import { findBackup } from './find-backup.js';
 import { BackupProcess, type BackupTask, TASK_LIMIT_MS } from './backup-process.js';
 import { type BackupPart, encodeBackup } from './file-writer.js';
 
 const READY_POLL_MS = 250;
 const RETRY_MAX_MS = 60_000;
+
+/** The first default backup waits this long, because a cluster's state is empty when it starts. */
+const FIRST_DEFAULT_MS = 60_000;
 
 /** The slowest accepted rate of storing a file. */
 const SLOWEST_BYTES_PER_MS = 1_000;
@@ -18,7 +22,7 @@ const SLOWEST_BYTES_PER_MS = 1_000;
 const SPARE_BYTES = 512 * 1024 * 1024;
 const LOG_MAX_IN_SNAPSHOT_LOGS = 8;
 
-/** Creates the node's backup schedule. Returns undefined without `--backup-dir`. */
+/** Creates the node's backup schedule. Returns undefined with `--backup-dir off`. */
 export function scheduledBackups(
   node: RaftdSettings,
   server: Server,
@@ -68,6 +72,7 @@ export class ScheduledBackups {
 
   status(): BackupStatus {
     return {
+      isInDataDirectory: hasBackupsInData(this.#node),
       intervalMs: this.#settings.intervalMs,
       ageMs: Math.round(performance.now() - this.#sinceMs),
       file: this.#newest?.file ?? null,
@@ -91,11 +96,14 @@ export class ScheduledBackups {
   async #step(): Promise<number> {
     // A node that is cut off would replace good backups with copies of an outdated state.
     if (this.#server.notReady() !== undefined) return READY_POLL_MS;
-    const { directory, intervalMs } = this.#settings;
-    const series = { directory, cluster: this.#server.status().clusterId, node: this.#node.id };
+    const { directory, isDefault, intervalMs } = this.#settings;
+    const cluster = this.#server.status().clusterId;
+    const series = { directory, isDefault, cluster, node: this.#node.id };
     if (!this.#hasListed) {
       // Continue the schedule of the previous run, so that restarts neither delay nor add backups.
-      const newest = await this.#spawn({ series }).result;
+      const newest = await (isDefault
+        ? findBackup(this.#node, cluster)
+        : this.#spawn({ series }).result);
       this.#hasListed = true;
       // A file that is dated in the future may be of any age.
       if (newest === undefined || newest.takenAtMs > Date.now()) return 0;
@@ -103,7 +111,8 @@ export class ScheduledBackups {
       this.#sinceMs = performance.now() - (Date.now() - newest.takenAtMs);
       return 0;
     }
-    const leftMs = this.#newest ? this.#sinceMs + intervalMs - performance.now() : 0;
+    const firstMs = isDefault ? Math.min(intervalMs, FIRST_DEFAULT_MS) : 0;
+    const leftMs = this.#sinceMs + (this.#newest ? intervalMs : firstMs) - performance.now();
     if (leftMs > 0) return leftMs;
     return (await this.#save(series)) ? 0 : READY_POLL_MS;
   }

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Logger, NodeFault } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
 import { findBackup } from '../backups/find-backup.js';
+import { restoreCommand } from '../backups/restore-advice.js';
 import { otherNodes, type RaftdSettings } from '../settings/settings.js';
 import { writeMarker } from './markers.js';
 import { lastIndex, loggedRole } from './stored-state.js';
@@ -51,11 +52,11 @@ function olderCopyMessage(
   index: number,
   backup: { readonly file: string; readonly index: number },
 ): string {
-  const restore = `raftctl snapshot restore ${backup.file}`;
+  const restore = restoreCommand(settings, backup.file);
   const remedy =
     otherNodes(settings) === undefined
-      ? `run ${restore} with this node's settings. If the cluster has other nodes, use --rejoin`
-      : `start this node with --rejoin. If no other node has newer data, run ${restore} on all`;
+      ? `use --rejoin if the cluster has other nodes. If it has none, run ${restore}`
+      : `start this node with --rejoin. If no other node has newer data, restore that file on all, here with ${restore}`;
   return (
     `${settings.dataDirectory} is an older copy: its log ends at index ${index}, but this node ` +
     `has saved ${backup.file} at index ${backup.index}. It could issue a fencing token twice. ` +

@@ -27,22 +27,26 @@ function expandHome(path: string): string {
 
 /**
  * The path of a directory that raftd would create. Refuses a name that is clearly a mistake, unless
- * a directory with that name exists: it may hold data.
+ * a directory with that name exists: it may hold data. `ifSwitch` is the advice for a word such as
+ * `false`.
  */
-export function directorySetting(setting: SourcedValue | undefined): string | undefined {
+export function directorySetting(
+  setting: SourcedValue | undefined,
+  ifSwitch = 'remove the setting',
+): string | undefined {
   if (setting === undefined) return undefined;
   const path = intendedPath(setting.value);
-  const problem = problemOf(unquoted(setting.value));
+  const problem = problemOf(unquoted(setting.value), ifSwitch);
   if (problem === undefined || existsSync(path)) return path;
   throw new UsageError('INVALID_VALUE', `${setting.source}: "${setting.value}" ${problem}`);
 }
 
-function problemOf(path: string): string | undefined {
+function problemOf(path: string, ifSwitch: string): string | undefined {
   if (path === '') return 'is empty; name a directory';
   if (/^["']/.test(path))
     return 'starts with a quote but does not end with it; write only the path';
   if (SWITCH.test(path))
-    return `is not a directory name; remove the setting, or write ./${path} if you mean that`;
+    return `is not a directory name; ${ifSwitch}, or write ./${path} if you mean that`;
   const variable = UNEXPANDED.exec(path)?.[0];
   return (
     variable &&

@@ -10,8 +10,10 @@ export function describeBackups(status: BackupStatus): { isLate: boolean; detail
     ageMs < 120_000 ? `${Math.round(ageMs / 1_000)} s` : `${Math.round(ageMs / 60_000)} min`;
   const newest =
     sizeBytes === null ? `none in ${age}` : `saved ${age} ago, ${formatSize(sizeBytes)}`;
+  // A node saves its first default backup after a minute.
+  const isMissing = sizeBytes === null && (!status.isInDataDirectory || ageMs > 2 * GRACE_MS);
   return {
-    isLate: error !== null || sizeBytes === null || ageMs < 0 || ageMs > 2 * intervalMs + GRACE_MS,
+    isLate: error !== null || isMissing || ageMs < 0 || ageMs > 2 * intervalMs + GRACE_MS,
     detail: error === null ? newest : `${newest}; the last attempt failed: ${error}`,
   };
 }
