@@ -207,7 +207,7 @@ const OPERATIONS: Record<string, Record<string, Action>> = {
     '[update the lists of nodes]': ({ site, link }) => site.nodes.delete('n4') && link(),
   },
   'update-the-lists-of-nodes': {
-    'set `peers` in `/etc/raftd/raftd.yaml` to the present members': ({ site, hosts }) => {
+    'in the config file or the flags, to the present members': ({ site, hosts }) => {
       for (const host of hosts.values())
         host.edit(CONFIG, (text) => text.replace(/^peers: .*/m, `peers: ${site.peers}`));
     },
