@@ -23,7 +23,7 @@ test('a start without the data is refused or reported, and a recovery undoes it'
   const dataDirectory = cluster.dataDirectory('n1');
   await raftctl(cluster, 'put', 'key', 'real');
   const doctor = await raftctl(cluster, 'doctor');
-  expect.soft(doctor.stdout).toMatch(/backup +warning +the only copy/);
+  expect.soft(doctor.stdout).toMatch(/backup +warning +no backup is outside/);
   expect(doctor.code).toBe(0);
   await cluster.kill('n1');
   renameSync(dataDirectory, `${dataDirectory}.real`);

@@ -29,7 +29,8 @@ export async function addRestoreAdvice(error: Error, settings: RaftdSettings): P
       ? `If this is the only node, stop the workers, and restore ${which}`
       : `If no node has good data, stop all nodes and workers, copy ${which} to each node, and ` +
         'restore it there with the id and directory of that node';
-  error.message += `. ${how}, which loses all later writes: ${restoreCommand(settings, backup.file)}`;
+  const command = restoreCommand(settings, backup.file);
+  error.message += `. ${how}, which loses all later writes: ${command}`;
 }
 
 /** Another cluster may share `--backup-dir`, and have a node of the same id. */

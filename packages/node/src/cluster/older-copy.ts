@@ -56,7 +56,8 @@ function olderCopyMessage(
   const remedy =
     otherNodes(settings) === undefined
       ? `use --rejoin if the cluster has other nodes. If it has none, run ${restore}`
-      : `start this node with --rejoin. If no other node has newer data, restore that file on all, here with ${restore}`;
+      : `start this node with --rejoin. If no other node has newer data, ` +
+        `restore that file on all, here with ${restore}`;
   return (
     `${settings.dataDirectory} is an older copy: its log ends at index ${index}, but this node ` +
     `has saved ${backup.file} at index ${backup.index}. It could issue a fencing token twice. ` +
