@@ -20,7 +20,9 @@ export interface Step {
 
 export interface PauseView {
   readonly reason: string;
+  /** For the pause of a recovery, the time of the recovered data. */
   readonly sinceMs: number;
+  readonly isByRecovery: boolean;
   /** How to end the pause. */
   readonly steps: readonly Step[];
 }
@@ -171,6 +173,8 @@ export interface JobDetail extends JobSummary {
   /** The oldest open ticks, in the format of `localTime`. They may precede `ticks`. */
   readonly openTicks: readonly string[];
   /** How to retry and skip the open ticks. */
+  /** Lists the ticks. It comes before the steps that change them. */
+  readonly listStep: Step;
   readonly repairSteps: readonly Step[];
   readonly requests: readonly {
     readonly id: number;

@@ -1,3 +1,4 @@
+export { whyRepeated } from './operators/repairs.js';
 export { Calendar } from './timing/calendar.js';
 export {
   ambiguities,

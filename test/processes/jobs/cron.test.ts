@@ -82,6 +82,7 @@ test('raftctl job and doctor show why a run failed, and a retry has the same key
   await expect
     .poll(async () => (await job('runs', 'nightly')).runs[0], EVENTUALLY)
     .toMatchObject(failed);
+  expect((await job('runs', 'nightly')).runs[0].frame ?? null).toBeNull();
   expect((await shared.raftctl(['job', 'ls', 'night'])).stdout).toMatch(
     /nightly +failing +@yearly/,
   );

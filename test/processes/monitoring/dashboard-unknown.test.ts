@@ -195,7 +195,10 @@ test('a restored node shows its gap and its paused elections until they are repa
     forElection = await tab.commands('Paused by a recovery');
     await tab.review('restored');
     await tab.click(election);
-    await tab.see(election, /Paused since .*a recovery may have set its checkpoint back/);
+    await tab.see(
+      election,
+      /Paused by a recovery from data of .*a recovery may have set its checkpoint back/,
+    );
     expect(await tab.commands(election)).toEqual(forElection);
     await tab.open('#job=billing');
     await tab.see('Ticks', /3 unconfirmed .*may or may not have run/);

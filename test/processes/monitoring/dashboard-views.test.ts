@@ -140,6 +140,7 @@ test('a paused job has no next run, and shows the reason and the command', async
     commands = [...(await tab.commands('Ticks')), ...(await tab.commands(name))];
     await tab.review('paused');
   });
+  expect(commands[0]).toContain('raftctl job ticks');
   await shell(cluster, commands.join(' && '));
   await each((tab) => tab.see(name, /State (idle|running)/));
   await client.job(name).pause();
@@ -160,7 +161,8 @@ test('ticks have their meaning, and commands that work as written', async (conte
     commands = await tab.commands('Ticks');
     await tab.review('ticks');
   });
-  await shell(cluster, commands.join(' && '));
+  // Without a terminal, nothing can ask about the tick that may have run.
+  await shell(cluster, commands.map((it) => it.replace('backfill', '$& --yes')).join(' && '));
   await each((tab) => tab.see('Ticks', '4 succeeded'));
 });
 
@@ -182,6 +184,41 @@ test('a job without a worker and an idle job have commands that work', async (co
   await shell(cluster, [...commands].join(' && '));
   await each((tab) => tab.see('Runs', /succeeded The run ended without an error/));
   expect(await client.get('schedule/retired')).toBeUndefined();
+});
+
+test('a job with open ticks offers no removal, and no retry of a waiting tick', async (context) => {
+  const schedules = [{ cron: '0 0 3 1-2 1 * 2020,2090', timezone: 'UTC' }];
+  await client.put('schedule/left', JSON.stringify({ tick: '2020-01-01T03:00:00Z', schedules }));
+  await shell(cluster, 'raftctl job advance now left');
+  const retried = { retries: Infinity };
+  await startJob(client, 'waiting', retried, () => Promise.reject(new Error('declined')));
+  await client.job('waiting').trigger();
+  const problem = async () => (await client.job('waiting').show()).problem;
+  await expect.poll(problem).toContain('declined');
+  const each = await visitAs(context, cluster);
+  await each(async (tab) => {
+    await tab.open('#job=left');
+    await tab.see('Ticks', '1 unconfirmed');
+    expect.soft(await tab.commands('left')).toEqual(['raftctl job runs left']);
+    await tab.open('#job=waiting');
+    await tab.see('Runs', 'declined');
+    expect.soft(await tab.text('Ticks')).not.toMatch(/no retry is left|job retry/);
+    await tab.open('#jobs=problems');
+    await tab.see('Jobs that need attention', 'left');
+    expect.soft(await tab.text('Jobs that need attention')).toContain('nothing shows whether');
+  });
+  expect(await problem()).not.toContain('job retry');
+});
+
+test('the search finds each holder of a semaphore, and ignores outer spaces', async (context) => {
+  for (const candidate of ['first-holder', 'second-holder'])
+    await client.semaphore('pool', { permits: 2 }).acquire({ candidate, ttlMs: 600_000 });
+  const each = await visitAs(context, cluster);
+  await each(async (tab) => {
+    await tab.open('#overview&search=+second-holder+');
+    await tab.see('Elections and locks', /pool|Nothing that you may see/);
+    expect(await tab.text('Elections and locks')).toContain('pool');
+  });
 });
 
 test('the keyboard reaches a command and copies it', async (context) => {

@@ -85,6 +85,7 @@ export function TickCalendar({ job }: { job: JobDetail }): VNode {
           </ol>
         </div>
       ))}
+      {ticks.length > 0 && <Steps steps={[job.listStep]} />}
       <Legend job={job} />
       {openTicks.length > 0 && (
         <p class="notice bad">

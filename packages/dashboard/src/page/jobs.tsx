@@ -65,6 +65,8 @@ const JOBS: Columns<JobRow> = {
   'Recent runs': strip,
 };
 
+const PROBLEMS: Columns<JobRow> = { ...JOBS, Reason: ({ problem }) => problem };
+
 function notes(rows: readonly JobRow[]): VNode {
   return (
     <>
@@ -84,7 +86,7 @@ export function Jobs({ problemsOnly }: { problemsOnly: boolean }): VNode {
       parameters={{ problems: String(problemsOnly) }}
       hint="Search by name"
       empty={problemsOnly ? 'No job needs attention.' : none}
-      columns={JOBS}
+      columns={problemsOnly ? PROBLEMS : JOBS}
       notes={notes}
       keyOf={({ name }) => name}
     />

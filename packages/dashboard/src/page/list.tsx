@@ -117,7 +117,7 @@ export function SearchableTable<Row>(
     <Card title={props.title} tools={input}>
       <Paged<Row>
         route={props.route}
-        parameters={{ ...props.parameters, search }}
+        parameters={{ ...props.parameters, search: search.trim() }}
         empty={search ? 'Nothing that you may see contains this text.' : props.empty}
       >
         {(rows) => (

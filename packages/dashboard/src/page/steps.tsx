@@ -43,7 +43,8 @@ export function Pause({ pause, zone }: { pause: PauseView; zone?: string | undef
   return (
     <>
       <p class="notice warn">
-        Paused since <Time atMs={pause.sinceMs} zone={zone} />.{' '}
+        {pause.isByRecovery ? 'Paused by a recovery from data of' : 'Paused since'}{' '}
+        <Time atMs={pause.sinceMs} zone={zone} />.{' '}
         {pause.reason === '' ? 'No reason was given.' : 'Reason: '}
         <bdi>{pause.reason}</bdi>
       </p>

@@ -152,6 +152,7 @@ export function jobStatus(
     isBusy,
     isNameTaken,
     gap: record.gap,
+    isRequested: areRequested(unrepaired, unrepairedAtMs, requests),
     text,
   };
   const [found, why] = diagnose(facts, situation);
@@ -163,6 +164,13 @@ export function jobStatus(
   const waits = facts.worker === null ? [] : blockedWaitText(record, nowMs);
   const problem = [...(why ? [late + why] : []), ...waits, ...repeats].join('; ') || undefined;
   return { name, state: problem && !why ? 'overdue' : found, problem, ...facts };
+}
+
+/** Judges by the number of open ticks and the latest, because the record has no list of them. */
+function areRequested(count: number, lastMs = -1, requests: readonly JobRequest[]): boolean {
+  if (requests.some(({ openThroughMs = -Infinity }) => openThroughMs >= lastMs)) return true;
+  const ticksMs = new Set(requests.flatMap((it) => it.ticksMs.filter((ms) => ms <= lastMs)));
+  return ticksMs.has(lastMs) && ticksMs.size >= count;
 }
 
 function leftOutText({ leftOutMs, tick, schedules = [] }: JobRecord): string | undefined {
@@ -206,6 +214,8 @@ interface Situation {
   /** Whether the job has never been led, although its election has a leader. */
   readonly isNameTaken: boolean;
   readonly gap: JobRecord['gap'];
+  /** Whether the open ticks already wait to run or to be skipped. */
+  readonly isRequested: boolean;
   /** Formats a tick for a message. */
   text(tickMs: number): string;
 }
@@ -276,7 +286,10 @@ function whyFailing(job: Facts, situation: Situation): string {
     unrepaired === 1
       ? [`the tick ${latest} is`, latest]
       : [`${unrepaired} ticks up to ${latest} are`];
-  return [...parts, `${ticks} open: ${repairText(situation.name, only)}`].join('; ');
+  const advice = situation.isRequested
+    ? 'a request to run or skip is waiting'
+    : repairText(situation.name, only);
+  return [...parts, `${ticks} open: ${advice}`].join('; ');
 }
 
 function whyOverdue({ running, lastRun, worker }: Facts, situation: Situation): string {

@@ -10,7 +10,6 @@ import { pauseOf } from './next-steps.js';
 /** The prefix of the `from` parameter for a page that starts among the vacant elections. */
 const VACANT = 'vacant:';
 const IN_USE = 'used:';
-const PAUSES_SHOWN = 5;
 
 const isInUse = ({ grants, queue }: Election): boolean => grants.size + queue.size > 0;
 
@@ -32,7 +31,7 @@ export async function electionsInUse(state: State): Promise<readonly Election[]>
 }
 
 /**
- * Lists the elections whose name or oldest holder's name contains the search text, ignoring case.
+ * Lists the elections whose name or any holder's name contains the search text, ignoring case.
  * Those in use come before the vacant ones.
  */
 export async function listElections(query: ListQuery): Promise<Page<ElectionRow>> {
@@ -40,7 +39,7 @@ export async function listElections(query: ListQuery): Promise<Page<ElectionRow>
   const search = query.search.toLowerCase();
   const matches = (text = ''): boolean => text.toLowerCase().includes(search);
   const isShown = (it: Election): boolean =>
-    (matches(it.name) || matches(oldestHolder(it))) && mayObserve(viewer, it.name);
+    (matches(it.name) || hasHolder(it, matches)) && mayObserve(viewer, it.name);
   const isPastUsed = from.startsWith(VACANT);
   const firstName = from.slice((isPastUsed ? VACANT : IN_USE).length);
   const used = isPastUsed ? [] : await firstByName(await electionsInUse(state), firstName, isShown);
@@ -102,7 +101,7 @@ export function electionDetail(query: ListQuery, name: string): ElectionDetail |
 export async function listRecoveryPauses(query: ListQuery): Promise<RecoveryPauses> {
   const { state, viewer, app } = query;
   const paused = (await pausedByRecovery(state)).filter((it) => !app || it.startsWith(`${app}/`));
-  const names = paused.filter((name) => mayObserve(viewer, name)).slice(0, PAUSES_SHOWN);
+  const names = paused.filter((name) => mayObserve(viewer, name)).slice(0, PAGE_ROWS);
   const rows = names.map((name) => ({
     name,
     steps: pauseOf(state, name, 'election')?.steps ?? [],
@@ -131,8 +130,8 @@ export function electionRow(timed: TimedState, election: Election, holdersMax = 
   };
 }
 
-function oldestHolder(election: Election | undefined): string | undefined {
-  return election?.grants.first?.leader.candidate;
+function hasHolder({ grants }: Election, matches: (candidate: string) => boolean): boolean {
+  return Iterator.from(grants.values()).some(({ leader }) => matches(leader.candidate));
 }
 
 function holderOf(timed: TimedState, leader: LeaderRecord): Holder {

@@ -5,6 +5,7 @@ import {
   HISTORY_SIZE,
   type JobElection,
   type JobStatus,
+  jobCommand,
   jobStatus,
   JobView,
   openTicks,
@@ -111,7 +112,10 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
   const keys = { ...storedKeys(state, job), requests };
   const view = new JobView(name, keys, electionOf(query, name), Date.now());
   const { record, election, timeline } = view;
-  const openMs = await firstOf(openTicks(view, view.nowMs), OPEN_TICKS_SHOWN);
+  // A requested tick counts as failed between its attempts.
+  const isLeft = (tickMs: number): boolean =>
+    !view.isPending(tickMs) && !view.isToBeSkipped(tickMs);
+  const openMs = await firstOf(openTicks(view, view.nowMs), OPEN_TICKS_SHOWN, isLeft);
   const open = openMs.map((tickMs) => timeline.text(tickMs));
   const ticks = await firstOf(view.ticks(), TICKS_SHOWN);
   const history = fullHistory(keys.history, record, election).slice(0, HISTORY_SIZE);
@@ -133,11 +137,12 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
     }),
     ticks,
     openTicks: open,
-    repairSteps: repairSteps(name, open),
+    listStep: { to: 'List them', command: jobCommand('ticks', name) },
+    repairSteps: repairSteps(view, openMs),
     outcomes: [...outcomes].map((outcome) => {
       const latest = ticks.find((tick) => tick.outcome === outcome);
       const isOpen = [...openOutcomes].some((it) => it === outcome);
-      return { outcome, step: latest && !isOpen ? tickStep(name, latest) : undefined };
+      return { outcome, step: latest && !isOpen ? tickStep(view, latest) : undefined };
     }),
   };
 }
@@ -159,11 +164,16 @@ async function requestsOf(
 }
 
 /** The first `count` items. Yields to the event loop, because each needs a slow cron search. */
-async function firstOf<Item>(items: Iterable<Item>, count: number): Promise<readonly Item[]> {
+async function firstOf<Item>(
+  items: Iterable<Item>,
+  count: number,
+  isWanted: (item: Item) => boolean = () => true,
+): Promise<readonly Item[]> {
   const taken: Item[] = [];
+  let seen = 0;
   for (const item of items) {
-    if (taken.push(item) === count) break;
-    if (taken.length % 4 === 0) await nextSlice();
+    if (isWanted(item) && taken.push(item) === count) break;
+    if (++seen % 4 === 0) await nextSlice();
   }
   return taken;
 }
