@@ -9,7 +9,7 @@ import {
   splitHeaders,
   toHeaders,
 } from './grant-headers.js';
-import { type CountChange, viewOf } from './grant-view.js';
+import { type CountChange, noteUnseenWrite, viewOf } from './grant-view.js';
 import { lostToken } from './rule.js';
 
 /**
@@ -105,6 +105,7 @@ export function readGrant(source: GrantSource): PresentedGrant | undefined {
 export function fenceHeaders(source: GrantSource): GrantHeaders {
   checkArgumentCount('fenceHeaders', arguments, 1);
   const parts = withLocksAcquiredTogether(partsOf(source));
+  noteUnseenWrite(source);
   return toHeaders(parts.map(grantToSend), parts.flatMap(countChangesOf));
 }
 

@@ -1,6 +1,7 @@
 import {
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -35,11 +36,13 @@ export function assemblePackage(root: string): void {
   for (const [name, { version, sideEffects, bin }] of packages) {
     const from = join(root, 'packages', name);
     const to = join(root, 'dist', name);
-    write(join(to, 'package.json'), JSON.stringify({ version, type: 'module', sideEffects }));
     if (bin !== undefined) cpSync(join(from, 'bin'), join(to, 'bin'), { recursive: true });
     for (const file of readdirSync(join(from, 'dist'), { recursive: true, encoding: 'utf8' })) {
       if (BUNDLE.test(file)) cpSync(join(from, 'dist', file), join(to, 'dist', file));
     }
+    // Declarations need no manifest besides that of the whole package.
+    if (BUNDLED.includes(name) || globSync('**/*.{js,cjs}', { cwd: to }).length > 0)
+      write(join(to, 'package.json'), JSON.stringify({ version, type: 'module', sideEffects }));
   }
 }
 

@@ -158,6 +158,9 @@ test('settings that contradict the URL are refused, and no error has the token',
     [{ RAFTD_URL: urls.shop2 }, url],
   ])
     expect(await attempt(...given)).toBe('shop inside');
+  const foreign = { RAFTD_URL: 'https://dashboard' };
+  expect(await attempt({ ...foreign, ...login }, first)).toBe(await attempt(login, first));
+  expect(await admin('raftctl lock own -- printenv RAFTD_URL', foreign)).toBe(foreign.RAFTD_URL);
   expect(await attempt({ RAFTD_URL: url, ...login }, first, { namespace: '/' })).toBe('admin root');
   for (const [text, ...given] of [
     ['other nodes than the given', { RAFTD_URL: url }, '127.0.0.1:1'],
@@ -169,6 +172,9 @@ test('settings that contradict the URL are refused, and no error has the token',
     ['contradicts auth', {}, url, { auth: { token: 'other' } }],
     ['put it in RAFTD_URL', { RAFTD_ENDPOINTS: url }],
     ['put it in RAFTD_URL', {}, [url]],
+    ['must be HOST:PORT', {}, url.replace('raftds', 'wss')],
+    ['tls.ca', { RAFTD_TLS_CA: url }, first],
+    ['must be one URL', { RAFTD_URL: 'ws://127.0.0.1:1' }],
     ['readable file', { RAFTD_URL_FILE: url }],
     ['incomplete ca', { RAFTD_URL: url.slice(0, -20) }],
     ['no complete token', { RAFTD_URL: url.replace(/.@/, '@') }],

@@ -2,6 +2,7 @@
 
 import { currentLeadership } from '@raftd/client';
 import { createFence as files } from '@raftd/fencing/files';
+import { fenceHeaders } from '@raftd/fencing/http';
 import { createFence as level } from '@raftd/fencing/level';
 import { createFence as memory } from '@raftd/fencing/memory';
 import { createFence as mongodb } from '@raftd/fencing/mongodb';
@@ -9,7 +10,9 @@ import { createFence as mysql } from '@raftd/fencing/mysql';
 import { createFence as postgres } from '@raftd/fencing/postgres';
 import { createFence as redis } from '@raftd/fencing/redis';
 import { createFence as s3 } from '@raftd/fencing/s3';
+import { createFence as sqlite } from '@raftd/fencing/sqlite';
 import { withTestCluster } from '@raftd/testing';
+import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { recordWarnings } from './warnings.js';
 
@@ -149,20 +152,28 @@ test.each([
   expect([result, error]).toEqual(['failed', expect.stringContaining(message)]);
 });
 
+const inMemory = (source) => memory(new Map()).write(source, ignore);
+const inSqlite = (tick, sql) => sqlite(new Database(':memory:')).write(tick, (db) => db.exec(sql));
+
 test.each([
-  ['its tick', (tick) => tick],
-  ['its leadership', (tick) => tick.leadership],
-  ['currentLeadership()', () => currentLeadership()],
-])('a job that passes %s to a guard, and finishes in a shutdown, has succeeded', (_, sourceOf) =>
+  ['writes with its tick', 'succeeded', inMemory],
+  ['writes with its leadership', 'succeeded', (tick) => inMemory(tick.leadership)],
+  ['writes with currentLeadership()', 'succeeded', () => inMemory(currentLeadership())],
+  ['writes to SQLite', 'succeeded', (tick) => inSqlite(tick, 'SELECT 1')],
+  ['fails to write to SQLite', 'interrupted', (tick) => inSqlite(tick, 'no SQL')],
+  ['calls check() for PostgreSQL', 'interrupted', (tick) => postgres(driver).check(tick, {})],
+  ['calls check() for MySQL', 'interrupted', (tick) => mysql(driver).check(tick, {})],
+  ['sends its token in headers', 'interrupted', (tick) => fenceHeaders(tick)],
+])('in a shutdown, a job that %s and catches errors has %s', (_, result, write) =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const [client, operator] = [await cluster.connect(), await cluster.connect()];
     const running = client.schedule('job', { cron: '@yearly', onNotice: ignore }, async (tick) => {
       void client.shutdown();
-      await memory(new Map()).write(sourceOf(tick), () => cluster.advance(100));
+      await Promise.try(write, tick).catch(ignore);
     });
     await cluster.advance(500);
     await operator.job('job').trigger();
     await running;
-    expect((await operator.job('job').show()).lastResult).toBe('succeeded');
+    expect((await operator.job('job').show()).lastResult).toBe(result);
   }),
 );

@@ -57,8 +57,9 @@ import { JobHandle } from '../jobs/operators/handle.js';
 import { schedule } from '../jobs/worker/leader.js';
 import type { Job, ScheduleOptions } from '../jobs/worker/options.js';
 import { listJobs } from '../jobs/operators/read.js';
-import type { ShardId } from '../shards/id-list.js';
-import { type ShardOptions, shards } from '../shards/shards.js';
+import type { ShardId, ShardOptions } from '../shards/options.js';
+import { shards } from '../shards/shards.js';
+import { notingFailure } from '../base/running-attempt.js';
 import { weakly } from '../base/scopes.js';
 import { StartSlots } from '../work/start-slots.js';
 import { enterLoop } from '../warnings/self-wait.js';
@@ -132,7 +133,7 @@ export class Client {
 
   /** Writes a key. The write is applied at most once, even if the client retries it. */
   put(key: Bytes, value: Bytes, options: kv.PutOptions = {}): Promise<kv.PutResult> {
-    return rejectExtra(arguments, 3) ?? kv.put(this.#core, key, value, options);
+    return rejectExtra(arguments, 3) ?? notingFailure(kv.put(this.#core, key, value, options));
   }
 
   /** Reads a key. Resolves with undefined if it does not exist. */
@@ -144,7 +145,7 @@ export class Client {
 
   /** Deletes a key. A missing key is not an error. */
   delete(key: Bytes, options: kv.WriteOptions = {}): Promise<kv.DeleteResult> {
-    return rejectExtra(arguments, 2) ?? kv.deleteKey(this.#core, key, options);
+    return rejectExtra(arguments, 2) ?? notingFailure(kv.deleteKey(this.#core, key, options));
   }
 
   /**
@@ -152,7 +153,7 @@ export class Client {
    * Warning: `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
    */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
-    return rejectExtra(arguments, 2) ?? kv.deleteRange(this.#core, keys, options);
+    return rejectExtra(arguments, 2) ?? notingFailure(kv.deleteRange(this.#core, keys, options));
   }
 
   /** Reads a range in pages, in byte order. All pages are from the same revision. */
@@ -173,7 +174,7 @@ export class Client {
 
   /** Atomically runs `then` if all comparisons hold, and `else` otherwise. */
   txn(asked: Txn, options: kv.WriteOptions = {}): Promise<TxnResult> {
-    return rejectExtra(arguments, 2) ?? txn(this.#core, asked, options);
+    return rejectExtra(arguments, 2) ?? notingFailure(txn(this.#core, asked, options));
   }
 
   /** Yields changes to keys in order and without gaps, also across reconnects. */

@@ -25,6 +25,11 @@ export function noteFailure(error: unknown): never {
   throw error;
 }
 
+/** Reports the error of a write of keys, which may carry a token in its options. */
+export function notingFailure<T>(writing: Promise<T>): Promise<T> {
+  return runningAttempt.getStore() ? writing.catch(noteFailure) : writing;
+}
+
 /** Reports each use of a signal of the program, which a job can reach without its tick. */
 export function noteChecksOf(signal: AbortSignal): void {
   for (const member of ['aborted', 'throwIfAborted', 'addEventListener']) {

@@ -21,6 +21,11 @@ export interface Settings {
   readonly url?: Security['url'];
 }
 
+/** A program can have its own `RAFTD_URL`, as for its endpoints. That has no login or namespace. */
+export function isForeignUrl(text = ''): boolean {
+  return /^(?!\W*raftds?:)[^@]+$/i.test(text);
+}
+
 /** Refuses settings that contradict the URL. Without a URL, it returns `given`. */
 export function withUrl(given: Settings): Settings {
   const { target, options, environment: env } = given;
@@ -30,6 +35,7 @@ export function withUrl(given: Settings): Settings {
   if (target !== undefined && options.namespace !== undefined) return given;
   const [text, path] = [env['RAFTD_URL'], pathIn(env, FILE)];
   if (text === undefined && env[FILE] === undefined) return given;
+  if (!path && isForeignUrl(text) && (target ?? env['RAFTD_ENDPOINTS'])) return given;
   if (text && path) throw invalidArgument('RAFTD_URL', `and ${FILE} are both set; unset one`);
   const field = text || env[FILE] === undefined ? 'RAFTD_URL' : FILE;
   // `RAFTD_URL=$(command)` is empty if the command has failed.

@@ -9,7 +9,8 @@ const takers = new Set<(reason: unknown) => boolean>();
 /** An unhandled rejection for which `take` returns true does not end the process. */
 export function takeRejections(take: (reason: unknown) => boolean): Cancel {
   takers.add(take);
-  process.off('unhandledRejection', onRejection).on('unhandledRejection', onRejection);
+  // Run first, because a listener from `once` is gone after it has run.
+  process.off('unhandledRejection', onRejection).prependListener('unhandledRejection', onRejection);
   return () => {
     takers.delete(take);
     if (takers.size === 0) process.off('unhandledRejection', onRejection);

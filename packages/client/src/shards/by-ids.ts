@@ -3,7 +3,8 @@
 
 import { pause } from '../time/waiting.js';
 import { IdChoice, type Outcome, type Peer } from './choose-ids.js';
-import type { IdList, ShardId } from './id-list.js';
+import type { IdList } from './id-list.js';
+import type { ShardId } from './options.js';
 import type { OnWorkers, ShardWorker } from './shard-worker.js';
 import type { Workers } from './worker-list.js';
 

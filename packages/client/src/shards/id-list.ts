@@ -6,9 +6,7 @@ import type { RecipeHost } from '../calls/recipe-host.js';
 import { pause } from '../time/waiting.js';
 import { reportError } from '../warnings/unhandled-errors.js';
 import type { Outcome } from './choose-ids.js';
-
-/** The id of a shard. A number and its decimal string name the same shard. */
-export type ShardId = string | number | bigint;
+import type { ShardId } from './options.js';
 
 /** One worker must be able to hold them all. */
 const IDS_MAX = 10_000;

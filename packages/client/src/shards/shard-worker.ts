@@ -15,7 +15,7 @@ import { asOwn } from '../work/own.js';
 import { stopAtAbort } from '../work/returned-stop.js';
 import { runLoop, type Turn } from '../work/run-loop.js';
 import { StartSlots } from '../work/start-slots.js';
-import type { ShardId } from './id-list.js';
+import type { ShardId } from './options.js';
 import { LeasePool } from './lease-pool.js';
 import { LEAVING, type WorkerInfo, WorkerList, type Workers } from './worker-list.js';
 

@@ -60,6 +60,10 @@ const MAY_END_EARLY = {
     ({ tick, charge, isStopped }) =>
     (it) =>
       tick.leadership.guard.put(it, isStopped() ? null : '').then(() => charge(it), ignore),
+  'catches the errors of writes with the option guard':
+    ({ client, tick, charge, isStopped }) =>
+    (it) =>
+      client.put(it, isStopped() ? null : '', { guard: tick }).then(() => charge(it), ignore),
   'catches the errors of the bodies of its locks':
     ({ client, charge, isStopped }) =>
     (it) =>

@@ -57,6 +57,14 @@ test("the program's own listener gets the error too", async () => {
   expect(listener).toHaveBeenCalledOnce();
 });
 
+test("the program's listener from once() keeps another rejection from ending it", async () => {
+  const [listener, uncaught] = [vi.fn(), vi.fn()];
+  process.once('unhandledRejection', listener).setUncaughtExceptionCaptureCallback(uncaught);
+  onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
+  await runOf((write) => write().catch(() => Promise.reject(new Error('other'))));
+  expect([listener.mock.calls.length, uncaught.mock.calls]).toEqual([1, []]);
+});
+
 test('an error that the callback catches is left to the job', async () => {
   expect((await runOf((write) => write().catch(Date))).result).toBe('succeeded');
 });

@@ -19,7 +19,8 @@ export function watchUnhandled(error: unknown, onUnhandled: (error: unknown) => 
     const isSame = unwrap(reason).some((it) => it['errno'] === errno && it['message'] === message);
     if (isSame) onUnhandled(error);
   };
-  process.off('unhandledRejection', onRejection).on('unhandledRejection', onRejection);
+  // Run first, because a listener from `once` is gone after it has run.
+  process.off('unhandledRejection', onRejection).prependListener('unhandledRejection', onRejection);
   watchers.add(watcher);
   return () => {
     watchers.delete(watcher);

@@ -7,7 +7,7 @@ import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
-import type { CountChange } from '../grant-view.js';
+import { type CountChange, runningAttempt } from '../grant-view.js';
 import { fenceBusy } from '../takeover.js';
 import { createHandle, type SqliteLike } from './handle.js';
 
@@ -81,6 +81,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
       this.countAccepted(parsed, raised);
       return result;
     } catch (error) {
+      runningAttempt()?.noteFailure(error);
       if (!hasCode(error, 'SQLITE_BUSY')) throw error;
       const busy = grants.map((grant) => this.#blocked(grant, error)).find(Boolean);
       this.refuseLost(grants);

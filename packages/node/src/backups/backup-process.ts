@@ -42,7 +42,7 @@ export class BackupProcess {
       [...loaderFlags(program), program, JSON.stringify(task)],
       {
         // NODE_OPTIONS may open the node's inspector port again.
-        env: { ...process.env, NODE_OPTIONS: undefined },
+        env: { ...process.env, NODE_OPTIONS: undefined, RAFTD_URL: undefined },
       },
     );
     this.#child = child;

@@ -101,7 +101,12 @@ class NodeProcess {
       execArgv: [...loaderFlags(program), ...execArgv],
       // NODE_OPTIONS may load the application's hooks or open its inspector port again. With the
       // default of four threads, slow name look-ups could hold up fsync.
-      env: { ...process.env, NODE_OPTIONS: undefined, UV_THREADPOOL_SIZE: '16' },
+      env: {
+        ...process.env,
+        NODE_OPTIONS: undefined,
+        RAFTD_URL: undefined,
+        UV_THREADPOOL_SIZE: '16',
+      },
       // The node writes its log directly, so a blocked application does not delay it.
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });

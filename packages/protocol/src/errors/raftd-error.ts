@@ -54,7 +54,9 @@ export class RaftdError extends Error {
   }
 }
 
-export function invalidArgument(field: string, reason: string): RaftdError {
+export function invalidArgument(field: string, given: string): RaftdError {
+  // The reason may quote a value, which may be a URL in the wrong place.
+  const reason = given.replaceAll(/raftd_[0-9a-f]{32}_[0-9a-f]+/g, 'TOKEN');
   return new RaftdError('INVALID_ARGUMENT', `${field} ${reason}`, { details: { field, reason } });
 }
 

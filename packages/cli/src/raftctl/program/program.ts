@@ -1,4 +1,4 @@
-import { type Settings, withUrl } from '@raftd/client/internal';
+import { type Settings, isForeignUrl, withUrl } from '@raftd/client/internal';
 import { normalizeEndpoints } from '@raftd/node/internal/values';
 import { RELEASE } from '@raftd/protocol';
 import { Command, Option } from 'commander';
@@ -125,8 +125,9 @@ function globalsOf(command: Command, stdout: StandardOutput, namespace?: '/'): G
   }>();
   const source = command.getOptionValueSource('endpoints');
   const environment = { ...process.env };
-  const hasUrl =
-    source !== 'cli' && ('RAFTD_URL' in environment || 'RAFTD_URL_FILE' in environment);
+  const isForeign = source === 'env' && isForeignUrl(environment['RAFTD_URL']);
+  const isSet = ('RAFTD_URL' in environment && !isForeign) || 'RAFTD_URL_FILE' in environment;
+  const hasUrl = source !== 'cli' && isSet;
   const field = source === 'env' ? 'RAFTD_ENDPOINTS' : '--endpoints';
   // These getters validate on use, so that commands that never connect work even if the variables
   // are invalid.
