@@ -18,7 +18,7 @@ export class IdList {
   /** The ids by a hash of their elections. Undefined until a call has succeeded. */
   ids: Map<number, ShardId> | undefined;
   onCall: ((outcome: Outcome) => void) | undefined;
-  readonly #ports: RecipeHost['ports'];
+  readonly #host: RecipeHost;
   readonly #name: string;
   readonly #list: () => unknown;
   readonly #ended = new AbortController();
@@ -26,8 +26,8 @@ export class IdList {
   /** The number of the latest call that has given a list, and whether that list was empty. */
   #latest = { call: 0, isEmpty: false };
 
-  constructor(ports: RecipeHost['ports'], name: string, list: () => unknown) {
-    this.#ports = ports;
+  constructor(host: RecipeHost, name: string, list: () => unknown) {
+    this.#host = host;
     this.#name = name;
     this.#list = list;
   }
@@ -45,11 +45,11 @@ export class IdList {
   warn(error: unknown): void {
     const effect = this.ids ? 'keeps its shards' : 'has no shards yet';
     const what = `this worker ${effect}, but the ids of "${this.#name}" are wrong or missing`;
-    reportError(this.#ports, what, error);
+    reportError(this.#host.ports, what, error);
   }
 
   async #repeat(refreshMs: number, signals: readonly AbortSignal[]): Promise<void> {
-    const { timers } = this.#ports;
+    const { timers } = this.#host.ports;
     const isStopped = (): boolean => signals.some(({ aborted }) => aborted);
     for (let call = 1, waitMs = PATIENCE_MS; !isStopped(); call += 1) {
       const answered = new AbortController();
@@ -107,6 +107,7 @@ export class IdList {
     const isId = typeof id === 'string' ? id : typeof id === 'bigint' || Number.isSafeInteger(id);
     const expected = 'must return non-empty strings or integers';
     if (!isId) throw invalidArgument('ids', `${expected}, not ${inspect(id, { depth: -1 })}`);
-    return hash('sha256', checkName('ids', `${this.#name}/${id}`), 'buffer').readUIntBE(0, 6);
+    const election = checkName('ids', `${this.#host.prefix}${this.#name}/${id}`);
+    return hash('sha256', election, 'buffer').readUIntBE(0, 6);
   }
 }

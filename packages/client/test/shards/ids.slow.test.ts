@@ -326,3 +326,14 @@ test('no id has two accepted writers, and each listed id has a holder after the 
     ),
     { numRuns: sampleSize(12, 100) },
   ));
+
+test('an id that is too long only with its namespace is ignored too', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const client = await cluster.connect({ namespace: 'shop' });
+    const started = [];
+    const ids = () => ['x'.repeat(249), 'x'.repeat(250)];
+    const running = client.shards('s', { ids }, (id) => void started.push(id.length));
+    await cluster.advance(1_000);
+    await Promise.all([client.shutdown(), running]);
+    expect(started).toEqual([249]);
+  }));
