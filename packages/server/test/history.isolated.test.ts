@@ -177,6 +177,24 @@ describe('stored history', () => {
     },
   );
 
+  test.for([0, 1, 2])('serves many watches that share their reading of it (%i)', (spread) => {
+    const node = new Node().apply(1, 80);
+    const seen = Array.from({ length: 40 }, () => []);
+    const sendEvents = (id, all) => seen[id].push(...all.map(({ revision }) => revision));
+    const owner = { watches: new Map(), bufferedBytes: () => 0, sendEvents };
+    const fromOf = (id) => 20 + ((id * spread * 7) % 30);
+    for (const watchId of seen.keys()) {
+      const target = { type: 'range', start: `k${watchId % 5}`, end: `k${watchId % 5}\0` };
+      node.watches.subscribe(owner, { watchId, target, fromRevision: fromOf(watchId) });
+    }
+    for (let turn = 0; turn < 500; turn += 1) {
+      node.watches.flush();
+      time.advance(1);
+    }
+    const revisionsOf = (id) => span(fromOf(id), 80).map(({ revision }) => revision);
+    expect(seen).toEqual(seen.map((_, id) => revisionsOf(id).filter((it) => it % 5 === id % 5)));
+  });
+
   test('serves the same changes after a restart, but none before they are applied again', () => {
     const node = new Node().apply(1, 25).snapshot().apply(26, 58).restart(25);
     expect(node.watch(1)).toEqual(span(1, 25));

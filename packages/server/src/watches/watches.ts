@@ -432,7 +432,9 @@ export class Watches {
         continue;
       }
       const from = Math.min(this.#past.next, position);
-      const next = this.#history.from(from, () => this.#canReplay(watch, position));
+      const isAwaited = (): boolean =>
+        this.#canReplay(watch, position) && Math.min(this.#past.next, position) === from;
+      const next = this.#history.from(from, isAwaited);
       if (next === undefined) return this.#stall(watch);
       if (from === this.#past.next) {
         yield this.#addToPast(next);
