@@ -178,11 +178,11 @@ describe('stored history', () => {
   );
 
   test.for([0, 1, 2])('serves many watches that share their reading of it (%i)', (spread) => {
-    const node = new Node().apply(1, 80);
+    const node = new Node().apply(1, 89);
     const seen = Array.from({ length: 40 }, () => []);
     const sendEvents = (id, all) => seen[id].push(...all.map(({ revision }) => revision));
     const owner = { watches: new Map(), bufferedBytes: () => 0, sendEvents };
-    const fromOf = (id) => 20 + ((id * spread * 7) % 30);
+    const fromOf = (id) => 45 + ((id * spread * 7) % 30);
     for (const watchId of seen.keys()) {
       const target = { type: 'range', start: `k${watchId % 5}`, end: `k${watchId % 5}\0` };
       node.watches.subscribe(owner, { watchId, target, fromRevision: fromOf(watchId) });
@@ -191,7 +191,7 @@ describe('stored history', () => {
       node.watches.flush();
       time.advance(1);
     }
-    const revisionsOf = (id) => span(fromOf(id), 80).map(({ revision }) => revision);
+    const revisionsOf = (id) => span(fromOf(id), 89).map(({ revision }) => revision);
     expect(seen).toEqual(seen.map((_, id) => revisionsOf(id).filter((it) => it % 5 === id % 5)));
   });
 
