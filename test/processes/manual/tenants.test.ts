@@ -140,7 +140,7 @@ const WRITER = `
   const writeAll = () => Promise.all([...held.values()].map(write));
   let writing;
   const onDue = () => (writing ??= writeAll().finally(() => (writing = undefined)));
-  const timer = setInterval(onDue, 3000);
+  const timer = setInterval(onDue, 6000);
   const ids = async () => (await pool.query('SELECT id FROM tenants')).rows.map(({ id }) => id);
   await client.shards('tenant', { ids, ttlMs: Number(process.env.TTL_MS) }, (id, leadership) => {
     held.set(id, leadership);

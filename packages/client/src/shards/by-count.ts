@@ -1,20 +1,21 @@
 // Assigns a fixed number of shards in equal shares.
 
 import { rebalance } from './rebalance.js';
-import { ShardCount } from './shard-count.js';
+import { settleCount } from './shard-count.js';
 import type { OnWorkers, ShardWorker } from './shard-worker.js';
 
 export function followCount(worker: ShardWorker, count: number): OnWorkers {
   const { host, membership, prefix } = worker;
-  const recorded = new ShardCount(worker, count);
   const key = `${prefix}/plan/`;
   /** The last stored assignment, kept in case its key is deleted with another worker's lease. */
   let lastPlan: string | undefined;
-  return async ({ members, otherKeys, isAgreed }, signal) => {
-    if (!(await recorded.settle(otherKeys, isAgreed, signal))) return;
-    const stored = otherKeys.find(({ keyText }) => keyText === key);
+  let isSettled = false;
+  return async (group, signal) => {
+    isSettled ||= await settleCount(worker, count, group, signal);
+    if (!isSettled) return;
+    const stored = group.otherKeys.find(({ keyText }) => keyText === key);
     lastPlan = stored?.valueText ?? lastPlan;
-    const workers = members.map(({ joinedAt }) => joinedAt);
+    const workers = group.members.map(({ joinedAt }) => joinedAt);
     const owners = rebalance(lastPlan?.split(',').map(Number) ?? [], workers, count);
     const value = owners.join(',');
     if (value !== stored?.valueText) {

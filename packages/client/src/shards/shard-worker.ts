@@ -17,7 +17,7 @@ import { runLoop, type Turn } from '../work/run-loop.js';
 import { StartSlots } from '../work/start-slots.js';
 import type { ShardId } from './options.js';
 import { LeasePool } from './lease-pool.js';
-import { LEAVING, type WorkerInfo, WorkerList, type Workers } from './worker-list.js';
+import { LEAVING, readWorkers, type WorkerInfo, type Workers } from './worker-list.js';
 
 export interface Task extends WorkerInfo {
   readonly name: string;
@@ -123,10 +123,9 @@ export class ShardWorker {
   /** Observes the workers for as long as this one is among them. */
   async #follow(signal: AbortSignal, onWorkers: OnWorkers): Promise<void> {
     const { prefix, membership } = this;
-    const list = new WorkerList(this.name, prefix, this.#task.count);
     try {
       for await (const records of this.host.client.observe({ prefix }, { signal })) {
-        const workers = list.read(records);
+        const workers = readWorkers(this, this.#task.count, records);
         const isMember = workers.members.some(({ joinedAt }) => joinedAt === membership.joinedAt);
         if (signal.aborted || !isMember) return;
         await onWorkers(workers, signal);
