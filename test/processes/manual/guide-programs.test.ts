@@ -109,8 +109,7 @@ test('every complete program in the manual is run by a test', () => {
     ]),
     ...filesOf(OTHER_RUNNERS).values(),
     HOT_RELOAD,
-    // security/applications.test.ts runs this.
-    ...codeOf(docsPage('operations/applications')),
+    ...codeOf(docsPage('operations/applications')), // security/applications.test.ts runs it.
     codeOf(docsPage('guides/frameworks', 'Serverless functions'))[0],
   ];
   const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
