@@ -158,8 +158,8 @@ test('settings that contradict the URL are refused, and no error has the token',
     [{ RAFTD_URL: urls.shop2 }, url],
   ])
     expect(await attempt(...given)).toBe('shop inside');
-  const foreign = { RAFTD_URL: 'https://dashboard' };
-  expect(await attempt({ ...foreign, ...login }, first)).toBe(await attempt(login, first));
+  const foreign = { ...login, RAFTD_URL: 'https://dashboard' };
+  expect(await attempt(foreign, first)).toBe(await attempt(login, first));
   expect(await admin('raftctl lock own -- printenv RAFTD_URL', foreign)).toBe(foreign.RAFTD_URL);
   expect(await attempt({ RAFTD_URL: url, ...login }, first, { namespace: '/' })).toBe('admin root');
   for (const [text, ...given] of [
