@@ -33,7 +33,8 @@ export class AttemptWatch implements RunningAttempt {
   wasChecked = false;
   /** The first error of a lock or guarded write since the worker began to stop. */
   failure: { readonly error: unknown } | undefined;
-  readonly #isStopping: () => boolean;
+  /** Dropped at the end, because what the job has started keeps this object in memory. */
+  #isStopping: (() => boolean) | undefined;
   #running = 0;
   #onIdle: (() => void) | undefined;
   #hasEnded = false;
@@ -52,7 +53,7 @@ export class AttemptWatch implements RunningAttempt {
   }
 
   noteFailure(error: unknown): void {
-    if (!this.#hasEnded && this.#isStopping()) this.failure ??= { error };
+    if (this.#isStopping?.()) this.failure ??= { error };
   }
 
   onWrite<T>(writing: Promise<T>): Promise<T> {
@@ -90,6 +91,7 @@ export class AttemptWatch implements RunningAttempt {
     }
     this.#hasEnded = true;
     this.#unlisten?.();
+    this.#isStopping = undefined;
     return this.#unhandled
       .splice(0)
       .filter(({ write }) => !write?.isHandled)

@@ -40,12 +40,27 @@ export interface AttemptEnd {
   readonly abandoned?: Promise<AttemptEnd>;
 }
 
+/** Its closures must not refer to the job, which the ended leadership would keep in memory. */
+function watched(original: Leadership, latest: { readonly watch?: AttemptWatch }): Leadership {
+  const forJob = new Proxy(original, {
+    get: (leadership, member) => {
+      if (CHECKS.includes(member)) latest.watch?.noteCheck();
+      const value: unknown = Reflect.get(leadership, member);
+      const isMethod = typeof value === 'function' && member !== 'constructor';
+      return isMethod ? (value.bind(leadership) as unknown) : value;
+    },
+  });
+  viewIn(original).forJob = forJob;
+  viewIn(original).onWrite = (writing) => latest.watch?.onWrite(writing) ?? writing;
+  return forJob;
+}
+
 /** Calls the job of one leadership, one attempt at a time, and limits how long it runs. */
 export class Attempts {
   readonly #context: LeaderContext;
   /** The latest attempt's controller. It aborts with the leadership, even after the job returns. */
   #controller: AbortController | undefined;
-  #watch: AttemptWatch | undefined;
+  readonly #latest: { watch?: AttemptWatch } = {};
   /** The leadership as the job sees it. The worker's own checks must not count as the job's. */
   readonly #forJob: Leadership;
   /** Ends the running attempt early, as timed out or skipped. */
@@ -56,16 +71,7 @@ export class Attempts {
     const { signal } = context.leadership;
     whenAborted(signal, () => this.#controller?.abort(signal.reason));
     if (context.plan.run.signal !== undefined) noteChecksOf(context.plan.run.signal);
-    this.#forJob = new Proxy(context.leadership, {
-      get: (leadership, member) => {
-        if (CHECKS.includes(member)) this.#watch?.noteCheck();
-        const value: unknown = Reflect.get(leadership, member);
-        const isMethod = typeof value === 'function' && member !== 'constructor';
-        return isMethod ? (value.bind(leadership) as unknown) : value;
-      },
-    });
-    viewIn(context.leadership).forJob = this.#forJob;
-    viewIn(context.leadership).onWrite = (writing) => this.#watch?.onWrite(writing) ?? writing;
+    this.#forJob = watched(context.leadership, this.#latest);
   }
 
   /** Tells the running job, if there is one, to stop because an operator skipped its tick. */
@@ -102,7 +108,7 @@ export class Attempts {
     if (leadership.signal.aborted) controller.abort(leadership.signal.reason);
     const { signal } = controller;
     const watch = new AttemptWatch(() => signal.reason !== undefined || deployment.isSignalled);
-    this.#watch = watch;
+    this.#latest.watch = watch;
     const facts = { scheduledAt: new Date(scheduledAtMs), date, cause, idempotencyKey, attempt };
     const tick: Tick = {
       ...facts,
