@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
+import { isComplete } from '../../src/complete-program.js';
 import { codeOf, docsPage, pagesIn, stepsOf } from '../../src/page.js';
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -27,4 +28,12 @@ test('no transcript waits in a loop or hides output', () => {
   const commands = stepsOf([README, billing, ...pages].join('')).map(({ command }) => command);
   const scaffolding = /^until |\bsleep \d|\bwait [$%]|[2&]>|> ?\/dev\/null|curl -f?sf? /;
   expect(commands.filter((command) => scaffolding.test(command))).toEqual([]);
+});
+
+test('a block counts as a complete program unless it uses an undefined name', () => {
+  const start = "import { connect } from 'raftd';\nconst client = await connect();\n";
+  // This program is input for `isComplete`, and prints as the manual's examples do.
+  expect(isComplete(`${start}console.log(await client.get(process.argv[2]));`)).toBe(true);
+  expect(isComplete(`${start}await client.get(key);`)).toBe(false);
+  expect(isComplete(`${start}await client.lock('a').acquire({ signal });`)).toBe(false);
 });

@@ -23,6 +23,7 @@ import {
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 
+import { isComplete } from '../../src/complete-program.js';
 import { execute } from '../../src/execute.js';
 import { filesOf, followGuide, PROGRAM_GUIDES } from '../../src/guide.js';
 import { PATIENT, requireProgram } from '../../src/index.js';
@@ -66,23 +67,6 @@ const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('guides/develop-locally'));
 const [VITEST] = codeOf(docsPage('guides/testing', 'With Vitest'));
 const [MEMORY] = codeOf(docsPage('guides/fencing-stores', 'Memory'));
 
-/** Whether a block imports and awaits something, and uses no name that it does not define. */
-function isComplete(code) {
-  if (!/^import (?!type)|\brequire\(/m.test(code) || !/\bawait\b|\.then\(/.test(code)) return false;
-  const options = { noLib: true, noResolve: true, types: [] };
-  const file = ts.createSourceFile('block.ts', code, ts.ScriptTarget.Latest);
-  const host = { ...ts.createCompilerHost(options), getSourceFile: () => file };
-  const known = ['require', 'exports', 'test', 'expect', 'Record'];
-  return ts
-    .createProgram(['block.ts'], options, host)
-    .getSemanticDiagnostics(file)
-    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))
-    .flatMap(
-      (message) => /(?:Cannot find name|shorthand property) '(\w+)'/.exec(message)?.[1] ?? [],
-    )
-    .every((name) => name in globalThis || known.includes(name));
-}
-
 /** The saved files of a page that a command names, or that another saved file imports. */
 function usedFiles(page) {
   const files = filesOf(page);
@@ -90,14 +74,6 @@ function usedFiles(page) {
   const uses = [...commands, ...files.values()].join('\n').split(/[\s/']/);
   return [...files].filter(([name]) => uses.includes(name)).map(([, code]) => code);
 }
-
-test('a block counts as a complete program unless it uses an undefined name', () => {
-  const start = "import { connect } from 'raftd';\nconst client = await connect();\n";
-  // This program is input for `isComplete`, and prints as the manual's examples do.
-  expect(isComplete(`${start}console.log(await client.get(process.argv[2]));`)).toBe(true);
-  expect(isComplete(`${start}await client.get(key);`)).toBe(false);
-  expect(isComplete(`${start}await client.lock('a').acquire({ signal });`)).toBe(false);
-});
 
 test('every complete program in the manual is run by a test', () => {
   const run = [
