@@ -5,6 +5,8 @@
 export interface Peer {
   readonly rank: number;
   readonly chosen: readonly number[];
+  /** False if it has published the digest of another list than this worker's. */
+  readonly hasSameList: boolean;
 }
 
 export type Outcome = 'fresh' | 'failed';
@@ -40,10 +42,13 @@ export class IdChoice {
       for (const id of peer.chosen) (isBefore(id, peer) ? takenBefore : takenAfter).add(id);
     for (const id of listed.keys()) {
       if (takenBefore.has(id)) continue;
-      const place = peers.filter((peer) => isBefore(id, peer)).length;
-      const isDue = place === 0 || count(id) >= Math.min(CALLS_MIN + place - 1, CALLS_MAX);
+      const before = peers.filter((peer) => isBefore(id, peer));
+      const [first] = before.sort((one, other) => scoreOf(id, other.rank) - scoreOf(id, one.rank));
+      // With the same list, the first worker takes the id, however late it publishes that.
+      const callsMin = Math.min(CALLS_MIN + before.length - 1, CALLS_MAX);
+      const isDue = first?.hasSameList === false && count(id) >= callsMin;
       // Give an id up only to a worker that campaigns for it.
-      if (place === 0 || this.chosen.has(id)) chosen.add(id);
+      if (first === undefined || this.chosen.has(id)) chosen.add(id);
       else if (!isDue || takenAfter.has(id)) continue;
       else if (call === 'fresh') chosen.add(id);
       else if (call === 'failed') gone.push(id);
@@ -53,6 +58,11 @@ export class IdChoice {
     this.differs = calls.values().some((it) => it > CALLS_MAX);
     return gone;
   }
+}
+
+/** Does not depend on the order of the ids. */
+export function digestOf(listed: ReadonlyMap<number, unknown>): number {
+  return listed.keys().reduce((sum, id) => (sum + id) % 2 ** 48, 0);
 }
 
 /** Workers of all releases must compute the same scores. */

@@ -114,6 +114,22 @@ test.for([
     }),
 );
 
+test('workers with equal lists neither warn nor take the ids of one whose writes are slow', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const all = fleet(cluster, idsUpTo(60));
+    const [a, b] = [await all.start('a'), await all.start('b')];
+    await all.settle();
+    const c = await all.start('c');
+    const put = c.client.put.bind(c.client);
+    c.client.put = (...args) => cluster.advance(20 * REFRESH_MS).then(() => put(...args));
+    const d = await all.start('d');
+    await all.settle(10 * REFRESH_MS);
+    const early = idsIn(all.starts.filter(({ worker }) => worker === 'd'));
+    const holders = await all.settle(20 * REFRESH_MS);
+    expect([idsOf(holders), idsOf(holders, 'd')]).toEqual([idsUpTo(60).sort(), early]);
+    expect([a, b, c, d].flatMap(({ errors }) => errors)).toEqual([]);
+  }));
+
 test('while no worker can list, they take over from each other, but take no id that has left', () =>
   withTestCluster(ONE_NODE, async (cluster) => {
     const all = fleet(cluster, idsUpTo(60));
