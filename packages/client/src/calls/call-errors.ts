@@ -5,7 +5,9 @@ import {
   type LeaderHint,
 } from '@raftd/protocol';
 import { isCongestion } from '../base/error-classes.js';
-import { type Attempt, fromBody, RaftdError } from '../base/errors.js';
+import { type Attempt, fromBody, invalidArgument, RaftdError } from '../base/errors.js';
+import { TIMER_MAX_MS } from '../base/ports.js';
+import { foreignField } from './call-body.js';
 import type { Call } from './call.js';
 import type { NodeId, Term } from './endpoints.js';
 
@@ -90,6 +92,15 @@ export function sizeError(actual: number): RaftdError | undefined {
   return new RaftdError('LIMIT_EXCEEDED', message, {
     details: { field: 'command', limit, actual },
   });
+}
+
+/** Why a new call is invalid, if it is. */
+export function argumentError(call: Call, timeoutMs: number): RaftdError | undefined {
+  if (!(typeof timeoutMs === 'number' && timeoutMs > 0 && timeoutMs <= TIMER_MAX_MS))
+    return invalidArgument('timeoutMs', `must be from 1 to ${TIMER_MAX_MS}`);
+  const foreign = foreignField(call.body);
+  if (foreign !== undefined) return invalidArgument(foreign, 'must be a string, number or boolean');
+  return sizeError(call.bytes);
 }
 
 export function cursorLost({ address }: { readonly address: string }): RaftdError {

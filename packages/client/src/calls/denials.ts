@@ -9,12 +9,14 @@ import {
   utf8ByteString,
 } from '@raftd/protocol';
 import { RaftdError } from '../base/errors.js';
+import type { CoreOptions } from '../core/core-options.js';
+import type { Call } from './call.js';
 import { type CallSender, showAuth } from './typed-calls.js';
 import type { ByteRange } from '../keys/keys.js';
 import { fullRanges } from '../namespace/names.js';
 
 /** A permission for the cluster's names. With `job`, it is one of those that `--job` grants. */
-export type Need = Permission & { readonly job?: string };
+type Need = Permission & { readonly job?: string };
 
 /** What each denial has been found to need so far. An outer call adds its own needs. */
 const known = new WeakMap<RaftdError, { message: string; needs: readonly Need[] }>();
@@ -30,7 +32,7 @@ export interface Uses {
   readonly write?: readonly ByteRange[];
 }
 
-export function needsOf(prefix: string, { job, campaign = [], keys, ...uses }: Uses): Need[] {
+function needsOf(prefix: string, { job, campaign = [], keys, ...uses }: Uses): Need[] {
   const start = keys && utf8ByteString(keys);
   const both = start ? [{ start, end: prefixEnd(start) }] : [];
   const ranges = (access: 'read' | 'write'): Need[] =>
@@ -56,7 +58,7 @@ function keysNeed(access: 'read' | 'write', keys: ByteRange | { key: string }): 
   return { access, prefix };
 }
 
-export function commandNeeds(it: ClientCommand): Need[] {
+function commandNeeds(it: ClientCommand): Need[] {
   const steps = it.type === 'txn' ? [...it.success, ...it.failure] : [];
   const held = 'guards' in it ? it.guards : it.type === 'acquire-all' ? [it, ...it.others] : [];
   return [
@@ -82,17 +84,35 @@ function flagOf({ access, prefix, job }: Need): string {
   return `--${job === undefined ? access : 'job'}=${shellWord(name)}`;
 }
 
-/** Throws `error`. To a denial, it first adds the command that grants what the user lacks. */
-export async function throwExplained(
+type Options = Pick<CoreOptions, 'explainsDenials' | 'prefix'>;
+
+/** Like `explainDenial`, for the error of one request. */
+export function explainCall(
   requests: CallSender,
+  options: Options,
   error: unknown,
-  added: () => readonly Need[],
+  { request, body }: Call,
+): Promise<never> {
+  const read = body.type === 'query' && body.query.type === 'range' ? [body.query] : [];
+  const command = request?.type === 'command' && (request.logged.command as ClientCommand);
+  return explainDenial(requests, options, error, { read }, command ? commandNeeds(command) : []);
+}
+
+/** Throws `error`. To a denial, it first adds the command that grants what the user lacks. */
+export async function explainDenial(
+  requests: CallSender,
+  { explainsDenials, prefix }: Options,
+  error: unknown,
+  uses: Uses,
+  further: readonly Need[] = [],
 ): Promise<never> {
   if (!(error instanceof RaftdError) || error.code !== 'PERMISSION_DENIED') throw error;
   const { lacking, name } = error.details as Record<string, string>;
-  if (['lease', 'session', 'grant'].includes(String(lacking))) throw error;
+  if (!explainsDenials || ['lease', 'session', 'grant'].includes(String(lacking))) throw error;
+  // An application must not be advised to become an administrator.
+  if (prefix && lacking === 'admin') throw error;
   const { message, needs: earlier } = known.get(error) ?? { message: error.message, needs: [] };
-  const needs = [...added(), ...earlier];
+  const needs = [...needsOf(prefix, uses), ...further, ...earlier];
   const denied = { access: lacking, prefix: name, end: '' } as Need;
   // A new lease is denied for the empty name, although any permission to campaign or write will do.
   const isLease = name === '' && lacking === 'campaign';

@@ -1,6 +1,5 @@
 import {
   type ByteString,
-  type ClientCommand,
   encodeClientCommand,
   type ErrorBody,
   refusalBody,
@@ -10,15 +9,14 @@ import {
 import { QueueSet } from '@raftd/queues';
 import type { CoreOptions } from '../core/core-options.js';
 import { isCongestion, isRetried } from '../base/error-classes.js';
-import { type Attempt, invalidArgument, RaftdError } from '../base/errors.js';
+import { type Attempt, RaftdError } from '../base/errors.js';
 import type { ByteRange } from '../keys/keys.js';
 import type { LeaseLoad } from '../leases/lease-load.js';
-import { TIMER_MAX_MS } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { serverOf, traced, type TracedOperation } from '../telemetry/tracing.js';
 import type { OutageWarning } from '../warnings/outage.js';
 import { backOffMs } from './back-off.js';
-import { type CallBody, foreignField, operationOf } from './call-body.js';
+import { type CallBody, operationOf } from './call-body.js';
 import {
   type Answer,
   Call,
@@ -33,6 +31,7 @@ import type { Connection } from './connection.js';
 import { DeadlineSweep } from './deadline-sweep.js';
 import { LeaseThrottle } from './lease-throttle.js';
 import {
+  argumentError,
   attemptError,
   cursorLost,
   finalError,
@@ -48,7 +47,7 @@ import { Sessions } from './sessions.js';
 import { WriteQueue } from './write-queue.js';
 import { withJoinedDeletes } from '../namespace/inward.js';
 import { fullCommand } from '../namespace/outward.js';
-import { commandNeeds, type Need, needsOf, throwExplained, type Uses } from './denials.js';
+import { explainCall, explainDenial, type Uses } from './denials.js';
 
 export interface RequestsOptions extends CoreOptions {
   readonly nextRequestId: () => number;
@@ -326,15 +325,8 @@ export class Requests implements CallOwner, CallSender {
       return { reason: this.#options.ended(false) };
     }
     if (signal?.aborted) return { reason: signal.reason };
-    if (!(typeof timeoutMs === 'number' && timeoutMs > 0 && timeoutMs <= TIMER_MAX_MS)) {
-      return { reason: invalidArgument('timeoutMs', `must be from 1 to ${TIMER_MAX_MS}`) };
-    }
-    const foreign = foreignField(call.body);
-    if (foreign !== undefined) {
-      return { reason: invalidArgument(foreign, 'must be a string, number or boolean') };
-    }
-    const tooLarge = sizeError(call.bytes);
-    if (tooLarge !== undefined) return { reason: tooLarge };
+    const invalid = argumentError(call, timeoutMs);
+    if (invalid !== undefined) return { reason: invalid };
     // Renewals and releases are exempt from the queue limits.
     if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
@@ -586,21 +578,13 @@ export class Requests implements CallOwner, CallSender {
   #fail(call: Call, error: unknown): void {
     if (call.settled) return;
     this.#settle(call);
-    if (!this.#options.explainsDenials || Object(error).code !== 'PERMISSION_DENIED')
-      return call.reject(error);
-    const { request, body } = call;
-    const read = body.type === 'query' && body.query.type === 'range' ? [body.query] : [];
-    const needs =
-      request?.type === 'command' ? commandNeeds(request.logged.command as ClientCommand) : [];
-    this.explain(error, { read }, needs).catch(call.reject);
+    if (Object(error).code !== 'PERMISSION_DENIED') call.reject(error);
+    else explainCall(this, this.#options, error, call).catch(call.reject);
   }
 
-  /** Throws `error`. If it is a denial, it first adds what the user lacks of these permissions. */
-  async explain(error: unknown, uses: Uses, needs: readonly Need[] = []): Promise<never> {
-    const { explainsDenials, prefix } = this.#options;
-    // An application must not be advised to become an administrator.
-    if (!explainsDenials || (prefix && Object(error).details?.lacking === 'admin')) throw error;
-    return throwExplained(this, error, () => [...needsOf(prefix, uses), ...needs]);
+  /** See `explainDenial`. */
+  explain(error: unknown, uses: Uses): Promise<never> {
+    return explainDenial(this, this.#options, error, uses);
   }
 
   /** Marks the call as settled, and removes it from all queues and connections. */
