@@ -11,8 +11,8 @@ import { expect, onTestFinished, test } from 'vitest';
 
 import { run } from '../../src/index.js';
 import { PACKAGE } from '../../src/machine/machine.js';
-import { addHosts, createNetwork, serve } from '../../src/machine/programs.js';
-import { blocksOf } from '../../src/page.js';
+import { addHosts, createNetwork, serve, stop } from '../../src/machine/programs.js';
+import { blocksOf, docsPage } from '../../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const README = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
@@ -64,6 +64,44 @@ test('three secure nodes and a worker need at most six commands, and the worker 
   expect(await worker.run(rest.at(-1).replace('raftds://shop:…', url))).toMatch(
     /^charged batch-1 .*\ncharged batch-2 /,
   );
+});
+
+test("the README's cluster gets a new node, a repair and a restore without a config file", async (context) => {
+  await using network = await createNetwork(context);
+  const [n1, n2, n3, n4, own] = await addHosts(network, 5);
+  const [create, start, login] = commandsUnder('Run your own nodes');
+  const admin = (line: string) => own.run(`${login}\nraftctl --timeout 60s ${line}`);
+  const voters = async () => (await admin('member list')).match(/^n\d(?=.* voter)/gm)?.sort();
+  const withId = (line: string, host) => line.replace('--id n1', `--id n${host.address.at(-1)}`);
+  await own.run(create);
+  for (const host of [n1, n2, n3, n4]) host.write('raftd.secret', own.read('raftd.secret'));
+  const [first, second, third] = await Promise.all(
+    [n1, n2, n3].map((host) => serve(host, withId(start, host))),
+  );
+  await admin('put order 41');
+
+  await stop(first);
+  const printed = await admin('member replace n1 n4 10.0.0.4:7400');
+  const fourth = await serve(n4, /start the new node with: (.*)/.exec(printed)[1]);
+  await expect.poll(voters).toEqual(['n2', 'n3', 'n4']);
+  const updated = (line: string, host) =>
+    withId(line, host).replace(/n1=10.0.0.1:7400,(\S+)/, '$1,n4=10.0.0.4:7400');
+
+  await stop(third);
+  await n3.run('rm -r /var/lib/raftd');
+  const repaired = await serve(n3, `${updated(start, n3)} --rejoin`);
+  await expect.poll(voters).toEqual(['n2', 'n3', 'n4']);
+
+  await admin('snapshot save chosen.backup');
+  await Promise.all([second, repaired, fourth].map(stop));
+  const [restore] = blocksOf(docsPage('operations/deployment', 'Without systemd'), 'sh');
+  for (const host of [n2, n3, n4]) {
+    host.write('chosen.backup', own.read('chosen.backup'));
+    await host.run(`rm -r /var/lib/raftd; ${updated(restore, host)}`);
+  }
+  await Promise.all([n2, n3, n4].map((host) => serve(host, updated(start, host))));
+  await expect.poll(voters).toEqual(['n2', 'n3', 'n4']);
+  expect(await admin('get order')).toContain('41');
 });
 
 test('npm start serves, and a second instance is refused', async () => {

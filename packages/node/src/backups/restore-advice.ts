@@ -6,8 +6,12 @@ import { shellWord } from '../settings/shell-word.js';
 import type { StoredBackup } from './backup-directory.js';
 import { findBackup } from './find-backup.js';
 
-/** The command that restores `file` on this node. */
-export function restoreCommand({ id, peers, dataDirectory }: RaftdSettings, file: string): string {
+/** The command that restores `file` on this node, or else how to get it. */
+export function restoreCommand(settings: RaftdSettings, file: string): string {
+  const { id, peers, join, dataDirectory } = settings;
+  // Such a node's `peers` has only itself, and a restore with those would make a second cluster.
+  if (join !== undefined)
+    return "the command that this node prints once it has the others' --peers in place of --join";
   const listed = peers.map((peer) => `${peer.id}=${peer.address}`).join();
   const words = [file, '--id', id, '--peers', listed, '--data-dir', dataDirectory];
   return `raftctl snapshot restore ${words.map(shellWord).join(' ')}`;

@@ -1,5 +1,6 @@
 import { RaftdError } from '@raftd/client';
 import { NodeFault } from '@raftd/server';
+import { shellWord } from '../settings/shell-word.js';
 import type { Peer } from './known-peers.js';
 import type { ConflictKind, TokenConflict, PeerStatus, StopReason } from './recovery-rules.js';
 
@@ -7,6 +8,9 @@ interface LocalNode {
   readonly id: string;
   readonly dataDirectory: string;
 }
+
+export const forceCommand = (dataDirectory: string): string =>
+  `raftctl force-new-cluster --data-dir ${shellWord(dataDirectory)}`;
 
 function keepOrRestore(cluster: string): string {
   return (
@@ -82,7 +86,7 @@ export function describeConflict(
       return (
         `the data directory of ${peer} is an older copy, so ${id} ignores that node. If the ` +
         `cluster has a leader without it, start ${peer} with --rejoin. If most nodes were rolled ` +
-        `back, stop all nodes, run raftctl force-new-cluster --data-dir ${dataDirectory} on ` +
+        `back, stop all nodes, run ${forceCommand(dataDirectory)} on ` +
         `${id} unless it was rolled back too, start that node, and start the others with --rejoin`
       );
   }
@@ -90,7 +94,7 @@ export function describeConflict(
 
 function describeStop(stop: StopReason, cluster: string | undefined, node: LocalNode): string {
   const { id, dataDirectory } = node;
-  const force = `raftctl force-new-cluster --data-dir ${dataDirectory}`;
+  const force = forceCommand(dataDirectory);
   const keepThis = (above: number): string =>
     `stop all nodes, run ${force} --fence-above ${above}, start this node, and start the others ` +
     'with --rejoin';
