@@ -44,7 +44,7 @@ test('a recovered cluster pauses known and unknown elections', () => {
     ['deleted', undefined],
   ]);
   for (const machine of [log.coordinator, log.replica]) {
-    machine.editNewCluster({ keys, pauses: ['held', 'unknown'] });
+    machine.editNewCluster({ keys, pauses: ['held', 'unknown'], reason: '', atWallMs: 0 });
     machine.checkInvariants();
   }
   log.grantLease('l', 10_000, 'new');
@@ -62,7 +62,7 @@ test('any number of paused elections leaves room for new ones', () => {
   const log = new TestLog({ settings: { electionsMax: 4 } });
   recover(log, BASE);
   for (const machine of [log.coordinator, log.replica]) {
-    machine.editNewCluster({ keys: new Map(), pauses: [...'abcdef'] });
+    machine.editNewCluster({ keys: new Map(), pauses: [...'abcdef'], reason: '', atWallMs: 0 });
   }
   log.grantLease('l', 10_000, 'new');
   log.campaign('other', 'b', 'l', 'new');

@@ -2,7 +2,7 @@
 // times in milliseconds. Behind a load balancer, an answer can come from a node of the previous
 // release, so a field that this release adds must be optional.
 
-import type { JobHistoryEntry, JobRun, JobState, JobStatus, JobTick } from '@raftd/jobs';
+import type { JobHistoryEntry, JobRun, JobState, JobStatus, JobTick, Recovery } from '@raftd/jobs';
 
 export interface Unknown {
   /** Why the value is not known, as the end of a sentence. */
@@ -20,9 +20,10 @@ export interface Step {
 
 export interface PauseView {
   readonly reason: string;
-  /** For the pause of a recovery, the time of the recovered data. */
+  /** For the pause of a recovery without `recovery`, the time of the recovered data. */
   readonly sinceMs: number;
   readonly isByRecovery: boolean;
+  readonly recovery?: Recovery | undefined;
   /** How to end the pause. */
   readonly steps: readonly Step[];
 }
@@ -71,7 +72,7 @@ export interface ClusterView {
 /** The elections that a recovery has paused. `rows` has the first that the viewer may observe. */
 export interface RecoveryPauses {
   readonly total: number;
-  readonly rows: readonly { readonly name: string; readonly steps: readonly Step[] }[];
+  readonly rows: readonly ({ readonly name: string } & Pick<PauseView, 'steps' | 'recovery'>)[];
 }
 
 export interface Holder {
@@ -165,6 +166,8 @@ export interface JobDetail extends JobSummary {
   readonly history: readonly JobHistoryEntry[];
   /** Newest first. */
   readonly ticks: readonly JobTick[];
+  /** The last recovery, if it concerns `ticks` or an open tick. */
+  readonly recovery?: Recovery | undefined;
   /** The outcomes of `ticks` and of the open ticks. A step is for the latest tick of an outcome. */
   readonly outcomes: readonly {
     readonly outcome: JobTick['outcome'];
@@ -172,9 +175,9 @@ export interface JobDetail extends JobSummary {
   }[];
   /** The oldest open ticks, in the format of `localTime`. They may precede `ticks`. */
   readonly openTicks: readonly string[];
-  /** How to retry and skip the open ticks. */
   /** Lists the ticks. It comes before the steps that change them. */
-  readonly listStep: Step;
+  readonly listStep?: Step;
+  /** How to retry and skip the open ticks. */
   readonly repairSteps: readonly Step[];
   readonly requests: readonly {
     readonly id: number;
@@ -201,7 +204,7 @@ export interface KeyRow {
   readonly remainingMs: number | undefined;
 }
 
-export type ProcessState = 'running' | 'frozen' | 'partitioned' | 'killed';
+export type ProcessState = 'starting' | 'running' | 'frozen' | 'partitioned' | 'killed';
 
 /** One attempt by a playground worker to charge an invoice. */
 export interface LedgerRow {

@@ -44,6 +44,7 @@ export {
 } from './stored/outcomes.js';
 export {
   type Change,
+  failureAfter,
   finished,
   withUnfinished,
   withRetryPending,
@@ -62,6 +63,7 @@ export {
   type JobRecord,
   type JobRequest,
   type JobRun,
+  missedReason,
   NO_COUNTS,
   unfinishedTicks,
   outageKey,
@@ -70,6 +72,7 @@ export {
   parseJson,
   parseRequest,
   recordKey,
+  type Recovery,
   requestPrefix,
   type RunCause,
   type RunResult,

@@ -163,7 +163,7 @@ test.each([
     const { after } = advance(keys, toMs, advances);
     return allOpen(new JobView('job', after, undefined, START + DAY), 'retry').unknownMs;
   };
-  expect(unknownAfter(new Advances('recovery'))).toEqual(days.map(night));
+  expect(unknownAfter(new Advances(START))).toEqual(days.map(night));
   if (toMs > START) expect(unknownAfter(new Advances())).toEqual([night(1)]);
 });
 
@@ -173,7 +173,7 @@ test('a recovery doubts a missing date, which an operator may have run', () => {
     { cron: '0 3 * * *', timezone: 'UTC', sinceMs: START + 1 },
   ];
   const toMs = START + 2 * DAY;
-  const { after } = advance(keysOf('', 'unset', { schedules }), toMs, new Advances('recovery'));
+  const { after } = advance(keysOf('', 'unset', { schedules }), toMs, new Advances(START));
   const { ticksMs, unknownMs } = allOpen(new JobView('job', after, undefined, toMs), 'retry');
   expect([ticksMs.length, unknownMs]).toEqual([3, ticksMs]);
 });
@@ -184,4 +184,13 @@ test('a retry of all open ticks counts those beyond the first 1,000 that may hav
   const { after } = advance({ ...keysOf('* * * * * *', 'all'), outcomes }, START + 5_000);
   const choice = allOpen(new JobView('job', after, undefined, START + 5_000), 'retry');
   expect(choice.unknownMs).toEqual([1, 2, 3, 4, 5].map((second) => START + second * 1_000));
+});
+
+test('a recovery cancels a waiting retry, also if its clock is behind', () => {
+  const retry = { id: 1, key: 'retry', action: 'retry', ticksMs: [night(0)] };
+  const skip = { id: 2, key: 'skip', action: 'skip', ticksMs: [night(1)] };
+  const keys = { ...keysOf('0 3 * * *', 'all'), requests: [retry, skip] };
+  const { record, canceled } = new Advances(START).plan(keys, START - 2 * DAY);
+  expect(canceled).toEqual([retry]);
+  expect(JSON.parse(record).unrepaired).toEqual({ ticks: 1, lastMs: night(0) });
 });

@@ -90,6 +90,11 @@ async function together(opening: readonly Promise<Tab>[]): Promise<InEachTab> {
   };
 }
 
+/** Opens one tab for a page that needs no login. */
+export function visitInChromium(context: TestContext, url: string): Promise<Tab> {
+  return inChromium(context, 'Chromium', url);
+}
+
 /** Opens tabs in Chromium and Firefox for a page that needs no login. */
 export function visit(context: TestContext, url: string): Promise<InEachTab> {
   return together([inChromium(context, 'Chromium', url), inFirefox(context, url)]);

@@ -160,6 +160,7 @@ test("the playground passes on a node's reason", async (context) => {
 });
 
 test('a restored node shows its gap and its paused elections until they are repaired', async (context) => {
+  const testMs = Date.now();
   await using cluster = await startCluster({ nodes: 1, secure: true });
   const each = await visitAs(context, cluster, [...READER, { access: 'observe', prefix: '' }]);
   const eachOutsider = await visitAs(context, cluster, [MONITOR]);
@@ -182,9 +183,17 @@ test('a restored node shows its gap and its paused elections until they are repa
   const peers = `n1=${cluster.address('n1')}`;
   const place = `--id n1 --data-dir ${cluster.dataDirectory('n1')} --peers ${peers}`;
   await shell(cluster, `raftctl snapshot restore ${file} ${place}`);
+  const startMs = Date.now();
   await cluster.startNode('n1');
   await using client = await connect(cluster.endpoints, cluster.admin);
   await startJob(client, 'billing', options);
+  const expectPeriod = async (tab) => {
+    const times = await tab.page.evaluate(
+      "[...document.querySelectorAll('.recovery time')].map((it) => Date.parse(it.dateTime))",
+    );
+    expect.soft(times.map((ms) => ms >= startMs)).toEqual([true, false]);
+    expect.soft(times[1]).toBeGreaterThan(testMs - 1_000);
+  };
 
   let [forJob, forElection]: string[][] = [];
   await each(async (tab) => {
@@ -193,15 +202,15 @@ test('a restored node shows its gap and its paused elections until they are repa
     await tab.see('Jobs that need attention', 'nothing shows whether');
     await tab.see('Paused by a recovery', election);
     forElection = await tab.commands('Paused by a recovery');
+    await expectPeriod(tab);
     await tab.review('restored');
     await tab.click(election);
-    await tab.see(
-      election,
-      /Paused by a recovery from data of .*a recovery may have set its checkpoint back/,
-    );
+    await tab.see(election, 'a recovery may have set its checkpoint back');
+    await expectPeriod(tab);
     expect(await tab.commands(election)).toEqual(forElection);
     await tab.open('#job=billing');
     await tab.see('Ticks', /3 unconfirmed .*may or may not have run/);
+    await expectPeriod(tab);
     forJob = await tab.commands('Ticks');
     await tab.review('restored-job');
   });

@@ -251,6 +251,41 @@ test('the keyboard skips a list', async (context) => {
   });
 });
 
+test('Back returns the focus to the link that was followed', async (context) => {
+  const each = await visitAs(context, cluster);
+  await each(async (tab) => {
+    await tab.open('#keys&search=bulk');
+    await tab.pressTabUntil(/^Keys$/, 5);
+    await tab.see('Keys', 'Page 1');
+    await tab.pressTabUntil(/^bulk\/102$/, 10);
+    await tab.page.keyboard.press('Enter');
+    await tab.see('bulk/102', 'Revision');
+    await tab.page.evaluate('history.back()');
+    await tab.see('Keys', 'Page 1');
+    await tab.pressTabUntil(/^bulk\/103$/, 1);
+  });
+});
+
+test('a job shows the error of an open tick that has left the history', async (context) => {
+  const from = Date.UTC(2020, 0, 1);
+  await client.put('schedule/old', JSON.stringify({ tick: new Date(from - 1) }));
+  const options = { cron: '0 0 0 * 1-4 * 2020,2090', missed: 'all' };
+  await startJob(client, 'old', options, ({ scheduledAt }) => {
+    if (scheduledAt.getTime() === from) throw new Error('card <b>declined</b>');
+  });
+  await expect.poll(async () => (await client.job('old').show()).completed).toBe(120);
+  const each = await visitAs(context, cluster);
+  await each(async (tab) => {
+    await tab.open('#job=old');
+    await tab.see('old', 'State failing');
+    expect(await tab.text('old')).toContain('2020-01-01T00:00:00Z failed: card <b>declined</b>');
+  });
+  await client.job('old').skip({ allFailed: true });
+  await expect
+    .poll(async () => (await client.get('schedule/old')).valueText)
+    .not.toContain('declined');
+});
+
 test('every time has its zone', async (context) => {
   const each = await visitAs(context, cluster);
   const withoutZone = `[...document.querySelectorAll('time')].map((it) => it.innerText)

@@ -235,5 +235,5 @@ test('a backfill warns of ticks that have no stored outcome', () =>
     const { warning } = await client
       .job('job')
       .backfill({ from: '2025-12-30T00:00:00Z', allowRepeat: true });
-    expect(warning).toMatch(/2 of these ticks, .* may have run/);
+    expect(warning).toMatch('2 of these ticks may have run');
   }));

@@ -57,7 +57,7 @@ test('a missing date can be given up, and a backfill of that date runs it after 
     const day = { from: '2026-01-02', to: '2026-01-02' };
     expect(await listed(job, day)).toEqual(['2026-01-02 skipped']);
     expect(await job.show()).toMatchObject({ missingDates: [], requests: [] });
-    await job.backfill(day);
+    await job.backfill({ ...day, allowRepeat: true });
     await cluster.advance(1_000);
     expect(dates.slice(3)).toEqual(['2026-01-02']);
   }));

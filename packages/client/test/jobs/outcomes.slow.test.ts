@@ -335,7 +335,8 @@ test('all failed ticks can be retried or skipped, and only force repeats a succe
     );
     await after(job.backfill({ from: night(3), to: night(4), force: true }));
     expect(billed).toEqual([4, 3, 3, 4].map(night).map(short));
-    expect((await job.backfill({ from: night(5), to: night(9) })).warning).toMatch(/not due yet/);
+    const skipped = { from: night(5), to: night(9), allowRepeat: true };
+    expect((await job.backfill(skipped)).warning).toMatch(/not due yet/);
   }));
 
 test('a record moved back by hand runs the later ticks again, and keeps earlier outcomes', () =>

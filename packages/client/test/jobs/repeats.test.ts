@@ -1,8 +1,9 @@
 // A tick that may have run is run again only if the caller says so.
 
-import { Advances, NO_COUNTS, outcomesKey } from '@raftd/jobs';
+import { Advances, NO_COUNTS, outcomesKey, parseOutcomes } from '@raftd/jobs';
 import { withTestCluster } from '@raftd/testing';
 import { expect, test } from 'vitest';
+import { DAY, HOUR, worker } from './worker.js';
 
 const REFUSED = { code: 'INVALID_ARGUMENT', message: expect.stringMatching(/allowRepeat.*--yes/) };
 
@@ -34,3 +35,66 @@ test.each([
     expect((await job.show()).requests).toMatchObject([{ ticksMs: unknownMs }]);
   }),
 );
+
+const NIGHTLY = { cron: '0 3 * * *', timezone: 'UTC' };
+
+/** Both calls that can run the tick of a date. */
+const callsFor = (job, date, options = {}) => [
+  () => job.retry({ tick: date, ...options }),
+  () => job.backfill({ from: date, to: date, ...options }),
+];
+
+async function expectRefused(job, date) {
+  for (const call of callsFor(job, date)) await expect(call()).rejects.toMatchObject(REFUSED);
+  expect(await job.retry({ tick: date, allowRepeat: true })).toMatchObject({ action: 'retry' });
+}
+
+async function expectAccepted(job, date) {
+  for (const call of callsFor(job, date)) await job.cancel((await call()).id);
+}
+
+test('an unconfirmed tick that an operator has skipped needs allowRepeat', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const job = await advancedJob(cluster);
+    await job.skip({ allFailed: true });
+    await worker(cluster, Date, NIGHTLY);
+    await cluster.advance(2_000);
+    expect(await job.show()).toMatchObject({ unrepaired: 0 });
+    await expectRefused(job, '2025-12-30');
+  }));
+
+test('a failed tick needs allowRepeat once an operator has asked to skip it', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const { client } = await worker(cluster, () => Promise.reject(new Error('no')), NIGHTLY);
+    const job = client.job('job');
+    await cluster.jump(4 * HOUR);
+    await cluster.advance(5_000);
+    await job.pause();
+    await expectAccepted(job, '2026-01-01');
+    await job.skip({ tick: '2026-01-01' });
+    await expectRefused(job, '2026-01-01');
+  }));
+
+test('a tick that the option missed has skipped needs allowRepeat only after a recovery', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const options = { ...NIGHTLY, cron: '0 3 * * 1-5', missed: 'skip' };
+    const { client } = await worker(cluster, Date, options);
+    const job = client.job('job');
+    await cluster.advance(1_000);
+    await job.pause();
+    await cluster.jump(5 * DAY);
+    await job.resume();
+    await cluster.advance(5_000);
+    await job.pause();
+    await expectAccepted(job, '2026-01-02');
+    const saturday = { tick: '2026-01-03' };
+    await job.cancel((await job.retry(saturday)).id);
+
+    const record = (await client.get('schedule/job')).json();
+    const outcomes = parseOutcomes((await client.get(outcomesKey('job'))).value);
+    const [dataMs, nowMs] = [Date.UTC(2026, 0, 5, 12), Date.UTC(2026, 0, 6)];
+    const plan = new Advances(dataMs).plan({ record, outcomes, history: [], requests: [] }, nowMs);
+    await client.put('schedule/job', plan.record);
+    await expectRefused(job, '2026-01-02');
+    await expect(job.retry(saturday)).rejects.toMatchObject(REFUSED);
+  }));

@@ -133,8 +133,8 @@ export function markPaused(
   entry: Entry,
   election: Election,
   reason: CommandOf<'election-pause'>['reason'],
+  sinceWallMs: number = entry.timeMs + state.wallOffsetMs,
 ): void {
-  const sinceWallMs = entry.timeMs + state.wallOffsetMs;
   const pause = { reason, sinceMs: entry.timeMs, sinceWallMs };
   state.elections.edit(election).pause = pause;
   state.elections.addBytes(election, reasonBytes(pause));

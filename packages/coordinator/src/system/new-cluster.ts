@@ -11,15 +11,15 @@ import { beginEntry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import type { ByteString, FencingToken, Revision } from '../types.js';
 
-/** The reason with which a recovery pauses an election that has a checkpoint. */
-export const RECOVERY_PAUSE = 'a recovery may have set its checkpoint back';
-
 /** What a recovered cluster changes before it first serves. No limit or binding applies. */
 export interface RecoveryEdits {
   /** The new values of keys. Undefined deletes the key. */
   readonly keys: ReadonlyMap<ByteString, Uint8Array | undefined>;
   /** The elections to pause. */
   readonly pauses: readonly string[];
+  /** The reason and the wall clock's time of those pauses. */
+  readonly reason: string;
+  readonly atWallMs: number;
 }
 
 /**
@@ -59,7 +59,8 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
 }
 
 /** Edits a state that `beginNewCluster` has prepared, and that has no leases or holders yet. */
-export function editNewCluster(state: State, { keys, pauses }: RecoveryEdits): void {
+export function editNewCluster(state: State, edits: RecoveryEdits): void {
+  const { keys, pauses, reason, atWallMs } = edits;
   const entry = beginEntry(state);
   for (const [key, value] of keys) {
     if (value === undefined) deleteKey(state, entry, key, 'user');
@@ -67,7 +68,7 @@ export function editNewCluster(state: State, { keys, pauses }: RecoveryEdits): v
   }
   for (const name of pauses) {
     const election = state.elections.get(name) ?? createElection(state, name);
-    markPaused(state, entry, election, RECOVERY_PAUSE);
+    markPaused(state, entry, election, reason, atWallMs);
     touchElection(entry, election);
   }
   settleElections(state, entry);

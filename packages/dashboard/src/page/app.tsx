@@ -9,7 +9,7 @@ import { Job } from './job.js';
 import { JobProblems, Jobs } from './jobs.js';
 import { Key, Keys } from './keys.js';
 import { useLive } from './live.js';
-import { keepScrollPositions, link, useLocation } from './location.js';
+import { keepFocus, keepScrollPositions, link, useLocation } from './location.js';
 import { Nodes } from './nodes.js';
 import { PausedByRecovery } from './recovery.js';
 
@@ -30,6 +30,7 @@ export function App(props: { aside?: ComponentChildren; skip?: ComponentChildren
   const here = link(view, item);
   const main = useFocusAfterChange(here);
   useLayoutEffect(keepScrollPositions, []);
+  useLayoutEffect(keepFocus, []);
   useEffect(() => void (document.title = title), [title]);
   useEffect(() => {
     addEventListener('keydown', focusSearch);

@@ -4,7 +4,7 @@ import type { JobDetail } from '../api.js';
 import { count, zoneClock } from './format.js';
 import { asKnown, WORDS } from './job-words.js';
 import { Card, type Tone } from './parts.js';
-import { Steps } from './steps.js';
+import { LostPeriod, Steps } from './steps.js';
 
 type Outcome = JobTick['outcome'] | 'started';
 
@@ -85,7 +85,6 @@ export function TickCalendar({ job }: { job: JobDetail }): VNode {
           </ol>
         </div>
       ))}
-      {ticks.length > 0 && <Steps steps={[job.listStep]} />}
       <Legend job={job} />
       {openTicks.length > 0 && (
         <p class="notice bad">
@@ -109,23 +108,27 @@ function Legend({ job }: { job: JobDetail }): VNode {
     (a, b) => order.indexOf(a.outcome) - order.indexOf(b.outcome),
   );
   return (
-    <dl class="meanings">
-      {outcomes.map(({ outcome, step }) => {
-        const { length } = job.ticks.filter((tick) => tick.outcome === outcome);
-        const word = asKnown(outcome, job);
-        const [, mark, meaning] = OUTCOMES[word];
-        return (
-          <div key={outcome}>
-            <dt>
-              <b class={classOf(word)}>{mark}</b> {length || 'earlier:'} {word}
-            </dt>
-            <dd>
-              {meaning}
-              {step && <Steps steps={[step]} />}
-            </dd>
-          </div>
-        );
-      })}
-    </dl>
+    <>
+      {job.recovery && <LostPeriod recovery={job.recovery} zone={job.timezone ?? 'UTC'} />}
+      {job.listStep && outcomes.length > 0 && <Steps steps={[job.listStep]} />}
+      <dl class="meanings">
+        {outcomes.map(({ outcome, step }) => {
+          const { length } = job.ticks.filter((tick) => tick.outcome === outcome);
+          const word = asKnown(outcome, job);
+          const [, mark, meaning] = OUTCOMES[word];
+          return (
+            <div key={outcome}>
+              <dt>
+                <b class={classOf(word)}>{mark}</b> {length || 'earlier:'} {word}
+              </dt>
+              <dd>
+                {meaning}
+                {step && <Steps steps={[step]} />}
+              </dd>
+            </div>
+          );
+        })}
+      </dl>
+    </>
   );
 }

@@ -6,6 +6,8 @@ import { useEffect, useState } from 'preact/hooks';
 /** What an entry of the browser's history holds besides its URL. */
 interface Entry {
   readonly scrollY?: number;
+  /** Identifies the link that was followed last. */
+  readonly followed?: string;
   /** Whether typing has created the entry. */
   readonly isTyped?: boolean;
 }
@@ -80,4 +82,23 @@ export function keepScrollPositions(): void {
   };
   addEventListener('scrollend', save);
   addEventListener('click', save, { capture: true });
+}
+
+/** Returns the focus to the link that has led away from an entry of the history, once it is shown. */
+export function keepFocus(): void {
+  const idOf = (it: Element): string =>
+    JSON.stringify([it.closest('.card')?.ariaLabel, it.getAttribute('href')]);
+  let wanted: string | undefined;
+  new MutationObserver(() => {
+    const found = wanted && [...document.links].find((it) => idOf(it) === wanted);
+    if (!found) return;
+    wanted = undefined;
+    found.focus({ preventScroll: true });
+  }).observe(document.body, { childList: true, subtree: true });
+  addEventListener('popstate', () => (wanted = entry().followed));
+  for (const type of ['keydown', 'pointerdown']) addEventListener(type, () => (wanted = undefined));
+  addEventListener('click', ({ target }) => {
+    const followed = target instanceof Element && target.closest('a');
+    if (followed) history.replaceState({ ...entry(), followed: idOf(followed) }, '');
+  });
 }

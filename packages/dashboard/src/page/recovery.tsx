@@ -4,7 +4,7 @@ import { count } from './format.js';
 import type { Live } from './live.js';
 import { link } from './location.js';
 import { Card, Loaded } from './parts.js';
-import { Steps } from './steps.js';
+import { LostPeriod, Steps } from './steps.js';
 
 /** The elections that wait to be resumed after a recovery. Shows nothing if there are none. */
 export function PausedByRecovery({ live }: { live: Live<RecoveryPauses> }): VNode | null {
@@ -19,8 +19,11 @@ export function PausedByRecovery({ live }: { live: Live<RecoveryPauses> }): VNod
               The recovery may have set a checkpoint back, so its work could be repeated. Nobody
               leads such an election until you resume it.
             </p>
-            {rows.map(({ name, steps }) => (
+            {rows.map(({ name, steps, recovery }, at) => (
               <div key={name} class="paused">
+                {recovery && recovery.atMs !== rows[at - 1]?.recovery?.atMs && (
+                  <LostPeriod recovery={recovery} />
+                )}
                 <a href={link('election', name)}>{name}</a>
                 <Steps steps={steps} />
               </div>

@@ -1,6 +1,8 @@
+import type { Recovery } from '@raftd/jobs';
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { PauseView, Step } from '../api.js';
+import { duration } from './format.js';
 import { Time } from './parts.js';
 
 function Command({ step: { to, command } }: { step: Step }): VNode {
@@ -38,16 +40,31 @@ export function Steps({ steps }: { steps: readonly Step[] }): VNode {
   );
 }
 
+/** Says when a recovery was, and which period it has lost. */
+export function LostPeriod(props: { recovery: Recovery; zone?: string | undefined }): VNode {
+  const { atMs, dataAtMs } = props.recovery;
+  return (
+    <p class="notice plain recovery">
+      The cluster was recovered at <Time atMs={atMs} zone={props.zone} />, from data of{' '}
+      <Time atMs={dataAtMs} zone={props.zone} />. It has no record of the{' '}
+      {duration(Math.max(0, atMs - dataAtMs))} in between.
+    </p>
+  );
+}
+
 /** Says since when and why a job or election is paused, and how to resume it. */
 export function Pause({ pause, zone }: { pause: PauseView; zone?: string | undefined }): VNode {
   return (
     <>
       <p class="notice warn">
-        {pause.isByRecovery ? 'Paused by a recovery from data of' : 'Paused since'}{' '}
+        {pause.isByRecovery && !pause.recovery
+          ? 'Paused by a recovery from data of'
+          : 'Paused since'}{' '}
         <Time atMs={pause.sinceMs} zone={zone} />.{' '}
         {pause.reason === '' ? 'No reason was given.' : 'Reason: '}
         <bdi>{pause.reason}</bdi>
       </p>
+      {pause.recovery && <LostPeriod recovery={pause.recovery} zone={zone} />}
       <Steps steps={pause.steps} />
     </>
   );

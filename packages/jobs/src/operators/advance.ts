@@ -51,26 +51,29 @@ export class Advances {
   /** By period, its latest ticks, newest first. */
   readonly #ticks = new Map<string, number[]>();
   #tickCount = 0;
-  readonly #cause: 'operator' | 'recovery';
+  readonly #dataAtMs: number | undefined;
 
-  constructor(cause: 'operator' | 'recovery' = 'operator') {
-    this.#cause = cause;
+  /** For a recovery, `dataAtMs` is the time of the recovered data. */
+  constructor(dataAtMs?: number) {
+    this.#dataAtMs = dataAtMs;
   }
 
-  /** Returns undefined if nothing changes, as for a job that has already reached `toMs`. */
+  /** Returns undefined if the job has already reached `toMs`, except in a recovery. */
   plan(keys: StoredKeys, toMs: number): AdvancePlan | undefined {
     const { record, requests } = keys;
     const { doneMs } = coveredStateOf(record);
-    const [isMoved, isRecovery] = [toMs > doneMs, this.#cause === 'recovery'];
-    if (!isMoved && !isRecovery) return undefined;
+    const dataAtMs = this.#dataAtMs;
+    const isRecovery = dataAtMs !== undefined;
+    if (toMs <= doneMs && !isRecovery) return undefined;
     const timeline = readableTimeline(withAllSchedules(record, keys.schedules));
-    const mayHaveRun = (it: StoredRequest): boolean =>
-      it.openThroughMs !== undefined || ticksLeft(record, it).some((ms) => ms <= toMs);
-    const canceled = requests.filter((it) => isMoved && it.action !== 'skip' && mayHaveRun(it));
+    // The old cluster may have carried out any request, whatever the clock of the new one says.
+    const startedMs = (it: StoredRequest): number[] =>
+      ticksLeft(record, it).filter((ms) => isRecovery || ms <= toMs);
+    const canceled = requests.filter(
+      (it) => it.action !== 'skip' && (it.openThroughMs !== undefined || startedMs(it).length > 0),
+    );
     const before = upToDate(keys.outcomes, record, keys.history, timeline);
-    const passed = isMoved
-      ? this.#open(record, timeline, before, canceled, toMs)
-      : { outcomes: before, openedMs: [], missingMs: [] };
+    const passed = this.#open(record, timeline, before, canceled.flatMap(startedMs), toMs);
     const { openedMs, missingMs } = passed;
     const allMissing = [...new Set([...(record.missingMs ?? []), ...missingMs])];
     const pastMissing = allMissing.filter((ms) => ms <= Math.max(toMs, doneMs));
@@ -83,8 +86,10 @@ export class Advances {
       gap.lastMs = Math.max(gap.lastMs, ms);
     }
     const isChanged = outcomes !== before || missingMs.length > 0;
-    if (!isMoved && !isChanged) return undefined;
-    const moved = isMoved ? movedTo(toMs, record, timeline, canceled) : record;
+    const moved = {
+      ...movedTo(Math.max(toMs, Date.parse(record.tick)), record, timeline, canceled),
+      ...(isRecovery && { recovery: { dataAtMs, atMs: toMs } }),
+    };
     const next = isChanged
       ? withSummary({ ...moved, gap, missingMs: allMissing }, outcomes)
       : moved;
@@ -104,7 +109,7 @@ export class Advances {
     record: JobRecord,
     timeline: Timeline,
     before: Outcomes,
-    canceled: readonly StoredRequest[],
+    requestedMs: readonly number[],
     toMs: number,
   ): { readonly outcomes: Outcomes; readonly openedMs: number[]; readonly missingMs: number[] } {
     const startedMs = Date.parse(record.tick);
@@ -133,7 +138,7 @@ export class Advances {
       ...datesMs,
       ...(isDue ? [latestMs] : []),
       ...(record.attempt > 0 ? [startedMs] : []),
-      ...canceled.flatMap((it) => ticksLeft(record, it).filter((ms) => ms <= toMs)),
+      ...requestedMs,
     ].filter((ms) => endingOf(before, ms) !== 'succeeded');
     const moreMs = [...new Set(singlesMs)].filter((ms) => !openedMs.some((it) => it.includes(ms)));
     for (const ms of singlesMs) outcomes = withEnding(outcomes, timeline, ms, 'unconfirmed');

@@ -80,14 +80,22 @@ export function withSummary(record: JobRecord, outcomes: Outcomes): JobRecord {
 
 /** The part of `withSummary` that needs no search of the cron expression. */
 function withOpenTicks(record: JobRecord, outcomes: Outcomes): JobRecord {
-  const { clearedMs = -1, gap } = record;
+  const { clearedMs = -1, gap, failure } = record;
   const open = record.missingMs?.filter((ms) => ms > clearedMs && !endingOf(outcomes, ms));
   const missingMs = open?.length ? open : undefined;
   const isInGap = ({ open, fromMs, toMs }: Range): boolean =>
     open > 0 && toMs > clearedMs && fromMs <= (gap?.lastMs ?? -1) && toMs >= (gap?.firstMs ?? 0);
   const hasGap = gap && (outcomes.scheduled.some(isInGap) || outcomes.triggered.some(isInGap));
   const unrepaired = unrepairedOf(outcomes, clearedMs);
-  return { ...record, unrepaired, missingMs, ...(gap && !hasGap && { gap: undefined }) };
+  const isFailed = ({ ending, toMs }: Range): boolean => ending === 'failed' && toMs > clearedMs;
+  const isRepaired = failure && ![...outcomes.scheduled, ...outcomes.triggered].some(isFailed);
+  return {
+    ...record,
+    unrepaired,
+    missingMs,
+    ...(gap && !hasGap && { gap: undefined }),
+    ...(isRepaired && { failure: undefined }),
+  };
 }
 
 /** The record, with a summary that includes the outcomes that are not stored. */

@@ -10,6 +10,7 @@ import { missingTicks, openSummary, openTicks } from './open-ticks.js';
 import { type JobRequest, recordKey, unfinishedTicks } from '../stored/records.js';
 import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import { type JobView, withSummary } from './job-view.js';
+import { mayHaveRun } from './may-have-run.js';
 import { firstUnskipped } from './skips.js';
 import { toSpan, type When } from '../timing/time-input.js';
 import { Timeline } from '../timing/timeline.js';
@@ -21,7 +22,7 @@ export interface Choice {
   readonly needsOutcomes?: boolean;
   /** See `JobRequest.openThroughMs`. */
   readonly openThroughMs?: number | undefined;
-  /** The chosen ticks whose outcome is unknown, so that they may have run before. */
+  /** The chosen ticks that may have run before. */
   readonly unknownMs?: readonly number[];
   readonly leftOut?: readonly LeftOut[];
   /** Messages for the operator. Entries that are false are ignored. */
@@ -168,10 +169,6 @@ export function nextOpenTicks(
   }
   return { ticksMs, openThroughMs, leftOut: pendingMs.map((ms) => leftOut(view, ms)), warnings };
 }
-
-/** Whether this open tick may have run without a record. */
-const mayHaveRun = (view: JobView, ms: number): boolean =>
-  view.endingOf(ms) === 'unconfirmed' || isMissingBeforeTrigger(view, ms);
 
 /** Chooses all open ticks. */
 export function allOpen(view: JobView, action: 'retry' | 'skip'): Choice {
@@ -381,8 +378,7 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
     warnings: [
       ...repeated,
       found.size === 0 && whyEmpty(),
-      unknownMs.length > 0 &&
-        `no outcome is known for ${unknownMs.length} of these ticks, so they may have run before`,
+      unknownMs.length > 0 && `${unknownMs.length} of these ticks may have run before`,
       nextMs !== undefined &&
         nextMs <= toMs &&
         span.has(nextMs) &&

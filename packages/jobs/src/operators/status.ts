@@ -152,6 +152,7 @@ export function jobStatus(
     isBusy,
     isNameTaken,
     gap: record.gap,
+    failure: record.failure,
     isRequested: areRequested(unrepaired, unrepairedAtMs, requests),
     text,
   };
@@ -214,6 +215,7 @@ interface Situation {
   /** Whether the job has never been led, although its election has a leader. */
   readonly isNameTaken: boolean;
   readonly gap: JobRecord['gap'];
+  readonly failure: JobRecord['failure'];
   /** Whether the open ticks already wait to run or to be skipped. */
   readonly isRequested: boolean;
   /** Formats a tick for a message. */
@@ -279,6 +281,9 @@ function whyFailing(job: Facts, situation: Situation): string {
     if (!isFailure(lastResult)) parts.push('a tick is being retried after a failure');
     return parts.join('; ');
   }
+  const { scheduledAtMs: failedMs = 0, error } = situation.failure ?? {};
+  if (error !== undefined && !isFailure(lastResult))
+    parts.push(`${situation.text(failedMs)} failed: ${error}`);
   if (missingDates.length > 0) parts.push(missingText(missingDates));
   if (situation.gap !== undefined) parts.push(gapText(situation.gap, situation.text));
   const latest = situation.text(unrepairedAtMs);

@@ -28,7 +28,7 @@ export interface Range {
 export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following' | 'lastOfDate'>>;
 
 /** The most ranges that one list keeps. See `withinRangeLimit`. */
-const RANGES_MAX = 1_000;
+export const RANGES_MAX = 1_000;
 export const OPEN_RANGES_MAX = 500;
 /** The most ticks in one open range, which limits the time that it takes to split the range. */
 const OPEN_TICKS_MAX = 1_000;

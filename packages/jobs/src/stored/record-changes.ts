@@ -3,6 +3,7 @@
 import { iso } from '../timing/local-time.js';
 import {
   type JobRecord,
+  type JobRun,
   unfinishedTicks,
   type StoredRequest,
   ticksLeft,
@@ -64,4 +65,14 @@ export function finished(
   const ticksMs = ticksLeft(record, request).filter((ms) => ms > scheduledAtMs);
   if (ticksMs.length === 0) return { record: changes, deleted: [request.key] };
   return { record: changes, request: { ...request, ticksMs } };
+}
+
+const hasFailedTick = ({ result, willRetry }: JobRun): boolean =>
+  (result === 'failed' || result === 'timed-out') && willRetry !== true;
+
+/** The record's `failure` once `run` has replaced its last run. */
+export function failureAfter({ last, failure }: JobRecord, run: JobRun): JobRecord['failure'] {
+  if (hasFailedTick(run)) return undefined;
+  if (last === undefined || !hasFailedTick(last)) return failure;
+  return { scheduledAtMs: last.scheduledAtMs, error: last.error };
 }

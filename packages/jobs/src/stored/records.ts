@@ -67,6 +67,14 @@ export interface RunStart {
   readonly reason?: string | undefined;
 }
 
+/** The `reason` of ticks that the option `missed` gives up. Only `'skip'` has a `lateMs`. */
+export const missedReason = (lateMs?: number): string =>
+  lateMs === undefined ? 'a later tick was due' : `more than ${lateMs} ms late`;
+
+/** Whether the entry is about ticks that the option `missed` has given up. */
+export const isMissed = ({ attempt, reason = '' }: JobRun): boolean =>
+  attempt === 0 && (reason === missedReason() || /^more than \S+ ms late$/.test(reason));
+
 /** One attempt at a tick. */
 export interface JobRun extends RunStart {
   readonly type: 'run';
@@ -152,6 +160,10 @@ export interface JobRecord extends ScheduleState {
   readonly clearedMs?: number | undefined;
   /** The time that a recovery has moved the job past, for as long as a tick in it is open. */
   readonly gap?: Gap | undefined;
+  /** The last tick that failed, unless `last` has it, for as long as a failed tick is open. */
+  readonly failure?: Failure | undefined;
+  /** The last recovery of the cluster. */
+  readonly recovery?: Recovery | undefined;
   /** The last finished tick of a request that has further ticks. */
   readonly served?: { readonly request: number; readonly throughMs: number } | undefined;
 }
@@ -160,6 +172,17 @@ export interface JobRecord extends ScheduleState {
 export interface Gap {
   readonly firstMs: number;
   readonly lastMs: number;
+}
+
+/** Outlasts the history entry of a failed tick. */
+type Failure = Pick<JobRun, 'scheduledAtMs' | 'error'>;
+
+/** A recovery has lost what happened between these two times. */
+export interface Recovery {
+  /** The time of the recovered data. */
+  readonly dataAtMs: number;
+  /** When the recovered cluster started. */
+  readonly atMs: number;
 }
 
 /** A summary of open ticks. */
@@ -320,6 +343,8 @@ const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
   succeededAtMs: isTime,
   clearedMs: isTime,
   gap: having({ firstMs: isTime, lastMs: isTime }),
+  failure: having({ scheduledAtMs: isTime, error: optional(isText) }),
+  recovery: having({ dataAtMs: isTime, atMs: isTime }),
   served: having({ request: isCount, throughMs: isTime }),
 } satisfies Record<Exclude<keyof JobRecord, 'tick'>, Check>);
 

@@ -8,6 +8,7 @@ import {
   finished,
   iso,
   JobView,
+  missedReason,
   NO_COUNTS,
   retryTick,
   skipOf,
@@ -54,7 +55,9 @@ function job(letters: string, given = {}) {
   const ended = [...letters].map((letter) => [(doneMs = timeline.after(doneMs)), letter]);
   const runs = [...ended, ...Object.entries(added)].flatMap(([ms, letter], id) => {
     const result = { s: 'succeeded', f: 'failed', d: 'skipped', k: 'skipped' }[letter];
-    return result ? { type: 'run', id, scheduledAtMs: +ms, result, isOpen: letter === 'd' } : [];
+    const missed = result === 'skipped' && { attempt: 0, reason: missedReason() };
+    const run = { type: 'run', id, scheduledAtMs: +ms, result, isOpen: letter === 'd' };
+    return result ? { ...run, ...missed } : [];
   });
   const { nowMs = doneMs + 3_600_000, ...others } = fields;
   let record = { ...NO_COUNTS, tick: iso(doneMs), nextId: 1e6, schedules, ...others };
@@ -99,6 +102,8 @@ test.each([
   ['sds', {}, text(2), takes([at(2)])],
   ['kkk', {}, text(2), takes([at(2)])],
   ['kkk', {}, text(3), takes([at(3)])],
+  // Without the history, nothing shows who has skipped the tick.
+  ['kkk', { forgets: true }, text(3), takes([at(3)], { unknownMs: [at(3)] })],
   ['kkk', {}, text(1.5), has('is not a tick of the job')],
   ['fff', {}, text(1.5), has('is not a tick of the job')],
   ['s?s', {}, date(2), has('has no recorded result')],
@@ -297,7 +302,7 @@ test('a job without a stored schedule cannot tell its ticks', () => {
 });
 
 const left = (day, outcome) => ({ scheduledAtMs: at(day), outcome });
-const MAY_HAVE_RUN = 'no outcome is known for 1 of these ticks, so they may have run before';
+const MAY_HAVE_RUN = '1 of these ticks may have run before';
 
 test.each([
   ['fskd', {}, [date(1)], takes([at(1), at(3), at(4)], { leftOut: [left(2, 'succeeded')] })],
@@ -364,6 +369,15 @@ test.each([
 ])('after %s with %j, a backfill of %j', (letters, given, [from, to, force = false], expected) => {
   const backfill = { from: when(from), to: when(to), force, dryRun: false };
   expect(answer(() => backfillTicks(job(letters, given), backfill))).toEqual(expected);
+});
+
+test.each([
+  [999, []],
+  [1_000, [dateTick(3)]],
+])('after %i triggers, an earlier date without a tick may have run: %j', (length, expected) => {
+  const added = Object.fromEntries(Array.from({ length }, (_, n) => [at(5) + n * 1_000 + 7, 's']));
+  const { unknownMs = [] } = retryTick(job('sss', { ...WEEKDAYS, added }), when(date(3)), false);
+  expect(unknownMs).toEqual(expected);
 });
 
 test('a backfill has up to 1,000 ticks', () => {

@@ -102,10 +102,10 @@ export async function listRecoveryPauses(query: ListQuery): Promise<RecoveryPaus
   const { state, viewer, app } = query;
   const paused = (await pausedByRecovery(state)).filter((it) => !app || it.startsWith(`${app}/`));
   const names = paused.filter((name) => mayObserve(viewer, name)).slice(0, PAGE_ROWS);
-  const rows = names.map((name) => ({
-    name,
-    steps: pauseOf(state, name, 'election')?.steps ?? [],
-  }));
+  const rows = names.map((name) => {
+    const { steps = [], recovery } = pauseOf(state, name, 'election') ?? {};
+    return { name, steps, recovery };
+  });
   return { total: paused.length, rows };
 }
 

@@ -125,6 +125,8 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
   const openOutcomes = new Set(openMs.map((tickMs) => view.endingOf(tickMs) ?? 'missing'));
   if (record.gap !== undefined) openOutcomes.add('unconfirmed');
   const outcomes = new Set([...openOutcomes, ...ticks.map(({ outcome }) => outcome)]);
+  const { recovery, gap } = record;
+  const isRecoveryShown = gap || (recovery?.atMs ?? 0) >= (ticks.at(-1)?.scheduledAtMs ?? 0);
   return {
     ...summary,
     pause: election && pauseOf(state, name, 'job'),
@@ -136,6 +138,7 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
       return { id, action, user, reason, ticks: ticksMs.length, firstTickMs: ticksMs[0] ?? 0 };
     }),
     ticks,
+    recovery: isRecoveryShown ? recovery : undefined,
     openTicks: open,
     listStep: { to: 'List them', command: jobCommand('ticks', name) },
     repairSteps: repairSteps(view, openMs),

@@ -1,6 +1,6 @@
 // The commands that the dashboard offers for the state of a job, tick or election.
 
-import { RECOVERY_PAUSE, type State } from '@raftd/coordinator';
+import type { State } from '@raftd/coordinator';
 import type { JobSummary, PauseView, Step } from '@raftd/dashboard';
 import {
   commandLine,
@@ -10,6 +10,7 @@ import {
   repairCommands,
   whyRepeated,
 } from '@raftd/jobs';
+import { dataTimeIn, isRecoveryReason } from '../recovery-pauses.js';
 
 /** The pause of an election, or of the job of that name. Undefined if there is none. */
 export function pauseOf(state: State, name: string, of: 'election' | 'job'): PauseView | undefined {
@@ -17,7 +18,9 @@ export function pauseOf(state: State, name: string, of: 'election' | 'job'): Pau
   if (pause === undefined) return undefined;
   const { reason, sinceWallMs: sinceMs } = pause;
   const command = commandLine(`${of} resume`, name);
-  const facts = { reason, sinceMs, isByRecovery: reason === RECOVERY_PAUSE };
+  const dataAtMs = dataTimeIn(reason);
+  const recovery = dataAtMs === undefined ? undefined : { dataAtMs, atMs: sinceMs };
+  const facts = { reason, sinceMs, isByRecovery: isRecoveryReason(reason), recovery };
   if (!facts.isByRecovery) return { ...facts, steps: [{ to: 'Resume it', command }] };
   const steps = [
     { to: 'Read its checkpoint', command: commandLine('get', `checkpoint/${name}`) },
@@ -32,7 +35,7 @@ export function pauseOf(state: State, name: string, of: 'election' | 'job'): Pau
 }
 
 /** The steps for a job's state. The first only reads or adds. A pause has its own steps. */
-export function stateSteps({ name, state, unrepaired }: JobSummary): readonly Step[] {
+export function stateSteps({ name, state, unrepaired, workers }: JobSummary): readonly Step[] {
   const step = (to: string, action: string): Step[] => [{ to, command: jobCommand(action, name) }];
   // Removing a job deletes its open ticks too.
   const retire = (to: string): Step[] => (unrepaired === 0 ? step(to, 'remove') : []);
@@ -40,7 +43,8 @@ export function stateSteps({ name, state, unrepaired }: JobSummary): readonly St
     case 'no-worker':
       return [
         ...step('Start a worker. To see which ones have run it, list its attempts', 'runs'),
-        ...retire('Or, if the job is retired, delete it'),
+        // Another program can hold the job's election, which prevents a removal.
+        ...(workers === 0 ? retire('Or, if the job is retired, delete it') : []),
       ];
     case 'failing':
     case 'stuck':

@@ -32,9 +32,10 @@ export async function closeGap(settings: RaftdSettings, log: Logger): Promise<vo
   const reading = isUnserved ? stateOf(storage) : Promise.resolve(undefined);
   const machine = await reading.finally(() => closeStorage(storage.store));
   if (machine === undefined || identity === undefined || start === undefined) return;
-  const { keys, pauses, opened } = gapEdits(machine.state, Date.now());
+  const edits = gapEdits(machine.state, Date.now());
+  const { keys, pauses, opened } = edits;
   if (keys.size + pauses.length === 0) return;
-  machine.editNewCluster({ keys, pauses });
+  machine.editNewCluster(edits);
   const data = { nodeId, incarnation, identity, hardState, snapshot: start.snapshot };
   const unedited = await seedDirectory({ directory, ...data, parts: partsOf(machine) });
   if (unedited !== undefined) await rm(unedited, { recursive: true, force: true });

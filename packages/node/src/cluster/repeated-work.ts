@@ -18,6 +18,7 @@ import {
   schedulesKey,
   type StoredKeys,
 } from '@raftd/jobs';
+import { recoveryReason } from '@raftd/monitor';
 import { DEFAULT_WIRE_LIMITS, utf8ByteString } from '@raftd/protocol';
 
 const CHECKPOINT_PREFIX = 'checkpoint/';
@@ -38,7 +39,8 @@ export function gapEdits(state: State, nowMs: number): GapEdits {
     keys.set(key, value);
   };
   const opened: string[] = [];
-  const advances = new Advances('recovery');
+  const dataAtMs = Math.floor(state.clusterTimeMs + state.wallOffsetMs);
+  const advances = new Advances(dataAtMs);
   for (const [name, record] of jobsIn(state)) {
     const plan = advances.plan(keysOfJob(state, name, record), nowMs);
     if (plan === undefined) continue;
@@ -47,7 +49,8 @@ export function gapEdits(state: State, nowMs: number): GapEdits {
     for (const { key } of plan.canceled) keys.set(utf8ByteString(key), undefined);
     if (plan.opened > 0) opened.push(name);
   }
-  return { keys, opened, pauses: electionsToPause(state) };
+  const reason = recoveryReason(dataAtMs);
+  return { keys, opened, pauses: electionsToPause(state, reason), reason, atWallMs: nowMs };
 }
 
 /** What the first start will do with this state, for the operator who restores it. */
@@ -67,11 +70,13 @@ function* jobsIn(state: State): Generator<readonly [string, JobRecord], void> {
   }
 }
 
-function electionsToPause(state: State): string[] {
+/** A pause with the reason `own` is from an earlier start that did not serve, and is renewed. */
+function electionsToPause(state: State, own?: string): string[] {
   const names: string[] = [];
   for (const [name, { value }] of under(state, CHECKPOINT_PREFIX)) {
     const isName = name !== '' && name.length <= DEFAULT_WIRE_LIMITS.nameCharsMax;
-    if (isName && isJson(value) && state.elections.get(name)?.pause === undefined) names.push(name);
+    const { reason = own } = state.elections.get(name)?.pause ?? {};
+    if (isName && isJson(value) && reason === own) names.push(name);
   }
   return names;
 }

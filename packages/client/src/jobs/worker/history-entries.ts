@@ -4,6 +4,7 @@ import {
   jobCommand,
   type JobRequest,
   type JobRun,
+  missedReason,
   repairText,
   type RunStart,
   type Unfinished,
@@ -72,7 +73,7 @@ export async function passOver(
   nowMs: number,
 ): Promise<void> {
   const { plan, store } = context;
-  const reason = why === 'late' ? `more than ${plan.lateMs} ms late` : 'a later tick was due';
+  const reason = missedReason(why === 'late' ? plan.lateMs : undefined);
   const run = skippedRun(runStart(context, newTick(throughMs), undefined, nowMs), { reason });
   const skippedFromMs = throughMs === firstMs ? undefined : firstMs;
   const isOpen = why === 'dropped' || undefined;

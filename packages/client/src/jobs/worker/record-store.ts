@@ -3,6 +3,7 @@ import {
   coveredStateOf,
   encodeOutcomes,
   encodeRequest,
+  failureAfter,
   historyKey,
   isMissingTick,
   iso,
@@ -180,8 +181,9 @@ export class JobStore {
     const entries = added.map((entry, at) => shortened({ ...entry, id: nextId + at }));
     const last = entries.findLast((entry) => entry.type === 'run');
     const outcomes = entries.reduce((all, it) => withEntry(all, timeline, it), this.#outcomes);
+    const failure = last ? failureAfter(changed, last) : changed.failure;
     const record: JobRecord = {
-      ...withSummary({ ...changed, missingMs: this.#missing(changed) }, outcomes),
+      ...withSummary({ ...changed, failure, missingMs: this.#missing(changed) }, outcomes),
       nextMs: this.#nextAfter(tick, timeline) ?? null,
       written: { token: String(this.#leadership.token), completed, failed, outcomes: true, missed },
       nextId: nextId + entries.length,
@@ -250,7 +252,7 @@ export class JobStore {
       ],
       [record, 0, lasting],
       [record, 0, []],
-      [{ ...record, last: undefined }, 0, []],
+      [{ ...record, last: undefined, failure: undefined }, 0, []],
     ];
     if (this.#hasOnlyTotals)
       tries.push([{ tick, attempt, completed, failed, duplicateAttempts }, 0, []]);
