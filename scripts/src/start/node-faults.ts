@@ -42,9 +42,21 @@ export class NodeFaults {
     this.#states.set(id, state);
     this.#writePartitions();
     if (state === 'killed') await this.#cluster.kill(id);
-    else if (state === 'running' && !node.running) await this.#cluster.startNode(id);
+    else if (state === 'running' && !node.running) await this.#start(id);
     else if (state === 'frozen') node.kill('SIGSTOP');
     else node.thaw();
+  }
+
+  async #start(id: string): Promise<void> {
+    this.#states.set(id, 'starting');
+    const isStarting = (): boolean => this.#states.get(id) === 'starting';
+    try {
+      await this.#cluster.startNode(id);
+    } catch (error) {
+      // The user can kill a node that is starting.
+      if (isStarting()) throw error;
+    }
+    if (isStarting()) this.#states.set(id, 'running');
   }
 
   #writePartitions(): void {

@@ -85,7 +85,7 @@ async function forward(
 ): Promise<void> {
   const inState = (wanted: string) => nodes.list().filter(({ state }) => state === wanted);
   let refusal: { status: number; body: Uint8Array } | undefined;
-  for (const { address } of [...inState('running'), ...inState('partitioned')]) {
+  for (const { address } of ['running', 'partitioned', 'starting'].flatMap(inState)) {
     try {
       const options = { agent, path, signal: AbortSignal.timeout(NODE_TIMEOUT_MS) };
       const answer = await new Promise<IncomingMessage>((resolve, reject) => {

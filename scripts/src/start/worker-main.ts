@@ -59,7 +59,7 @@ async function chargeNext(leadership: Leadership): Promise<void> {
 
 async function bill(leadership: Leadership): Promise<void> {
   isLeading = true;
-  report({ type: 'leading' });
+  report({ type: 'leading', token: String(leadership.token) });
   try {
     for (;;) await chargeNext(leadership);
   } finally {

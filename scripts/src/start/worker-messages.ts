@@ -10,5 +10,6 @@ export interface WorkerTask {
 export type WorkerCommand = 'freeze' | 'fencing-on' | 'fencing-off';
 
 export type WorkerReport =
-  | { readonly type: 'leading' | 'standby' | 'frozen' }
+  | { readonly type: 'leading'; readonly token: string }
+  | { readonly type: 'standby' | 'frozen' }
   | { readonly type: 'written' | 'refused'; readonly invoice: number; readonly token: string };

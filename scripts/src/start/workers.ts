@@ -15,7 +15,9 @@ interface Worker {
   readonly child: ChildProcess;
   state: ProcessState;
   leads: boolean;
-  /** How many charges other workers have reported while this one was frozen as the leader. */
+  /** The token of its last leadership. */
+  token?: string;
+  /** How many charges its successors have reported while this one was frozen as the leader. */
   chargesWhileFrozen: number;
 }
 
@@ -97,8 +99,11 @@ export class Workers {
   #follow(row: LedgerRow): void {
     const freeze = this.#awaited();
     if (freeze === undefined) return;
-    if (row.worker !== freeze.worker) this.#freeze = { successor: row, ...freeze };
-    else if (row.outcome !== 'charged') this.#freeze = { ...freeze, lateCharge: row };
+    if (row.worker !== freeze.worker) {
+      // The late charge of a worker that was frozen earlier has a lower token.
+      const isLater = BigInt(row.token) > BigInt(this.#workers.get(freeze.worker)?.token ?? 0);
+      if (isLater) this.#freeze = { successor: row, ...freeze };
+    } else if (row.outcome !== 'charged') this.#freeze = { ...freeze, lateCharge: row };
     // Before it freezes, the worker finishes the charge that it has begun.
     else if (freeze.isAwake) this.#freeze = undefined;
   }
@@ -107,6 +112,7 @@ export class Workers {
     if (!('invoice' in report)) {
       if (report.type === 'frozen') worker.state = 'frozen';
       else worker.leads = report.type === 'leading';
+      if (report.type === 'leading') worker.token = report.token;
       // A leader that steps down has no charge left to send.
       if (report.type === 'standby' && this.#awaited()?.worker === worker.id)
         this.#freeze = undefined;
@@ -122,6 +128,7 @@ export class Workers {
     this.#follow(row);
     for (const other of this.#workers.values()) {
       if (other.state !== 'frozen' || !other.leads) continue;
+      if (BigInt(token) <= BigInt(other.token ?? 0)) continue;
       other.chargesWhileFrozen += 1;
       if (other.chargesWhileFrozen >= WAKE_AFTER_CHARGES) this.restore(other.id);
     }

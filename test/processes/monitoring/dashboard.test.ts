@@ -442,3 +442,34 @@ test('the dashboard shows one application', async (context) => {
   await see('Keys', 'schedule/shop2/cleanup');
   expect(errors).toEqual([]);
 });
+
+test('the playground names the successor after two quick freezes, and a starting node', async (context) => {
+  const { page, click } = await open(context, { viewport: { width: 1_440, height: 860 } });
+  await using playground = await startPlayground();
+  const api = `${playground.url}api/playground`;
+  const view = async () => JSON.parse((await httpGet(api)).body);
+  const freezeLeader = async () => {
+    let leader;
+    const leads = (it) => it.leads && it.state === 'running';
+    await expect.poll(async () => (leader = (await view()).workers.find(leads))).toBeDefined();
+    await httpGet(`${api}/${leader.id}/freeze`, { method: 'POST' });
+    const state = async () => (await view()).workers.find(({ id }) => id === leader.id).state;
+    await expect.poll(state).toBe('frozen');
+    return leader.id;
+  };
+  await page.goto(playground.url);
+  const [first, second] = [await freezeLeader(), await freezeLeader()];
+  await httpGet(`${api}/${first}/restore`, { method: 'POST' });
+  const story = await page.getByText(`${second} woke up and sent invoice`).innerText();
+  const [stale, successor] = story.match(/(?<=token )\d+/g).map(BigInt);
+  expect.soft(successor, story).toBeGreaterThan(stale);
+
+  await click('Kill n1');
+  await click('Restart n1');
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /^n1\s*up/ })
+    .waitFor();
+  const { address } = (await view()).nodes[0];
+  expect((await httpGet(`http://${address}/livez`)).status).toBe(200);
+});

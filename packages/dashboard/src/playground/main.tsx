@@ -11,9 +11,10 @@ const OUTCOMES: Record<LedgerRow['outcome'], Tone> = {
   duplicate: 'bad',
 };
 
-const RESTORE = { frozen: 'Wake', partitioned: 'Reconnect', killed: 'Restart' };
+/** The one button of a process that is not running. */
+const BUTTONS = { frozen: 'Wake', partitioned: 'Reconnect', killed: 'Restart', starting: 'Kill' };
 /** The button that undoes a fault takes the key of the one that caused it, and so its focus. */
-const CAUSES = { frozen: 'Freeze', partitioned: 'Partition', killed: 'Kill' };
+const CAUSES = { frozen: 'Freeze', partitioned: 'Partition', killed: 'Kill', starting: 'Kill' };
 
 /**
  * Whether the window is wide enough for more than one column (see style.css). With one column, the
@@ -62,14 +63,14 @@ function Controls({ view }: { view: PlaygroundView }): VNode {
       {state === 'running' ? (
         <Badge tone={label === 'leading' ? 'accent' : 'plain'}>{label}</Badge>
       ) : (
-        <Badge tone="bad">{state}</Badge>
+        <Badge tone={state === 'starting' ? 'warn' : 'bad'}>{state}</Badge>
       )}
-      {(state === 'running' ? faults : [RESTORE[state]]).map((name) => (
+      {(state === 'running' ? faults : [BUTTONS[state]]).map((name) => (
         <button
           key={state === 'running' ? name : CAUSES[state]}
           type="button"
           aria-label={`${name} ${id}`}
-          onClick={act(state === 'running' ? name.toLowerCase() : 'restore', id)}
+          onClick={act(faults.includes(name) ? name.toLowerCase() : 'restore', id)}
         >
           {name}
         </button>
