@@ -140,7 +140,7 @@ test('each offered command works, and the first of a card deletes nothing', {
       ...[await tab.text(name), problem ?? '', ...found.map((it) => it.detail)].flatMap(quotedIn),
       ...found.map(({ remedy }) => /raftctl [^,]+/.exec(remedy)[0].replace('NAME', `'${name}'`)),
     ]);
-    expect.soft([...new Set([...commands].map(verbOf))].sort(), state).toEqual(verbs.split(' '));
+    expect.soft(new Set([...commands].map(verbOf)), state).toEqual(new Set(verbs.split(' ')));
     for (const [at, command] of [...commands].entries()) {
       const own = READS.test(command) ? name : nameOf(at + 1);
       if (own !== name) await build(builderOf(client, shell, own));

@@ -84,7 +84,7 @@ export function keepScrollPositions(): void {
   addEventListener('click', save, { capture: true });
 }
 
-/** Returns the focus to the link that has led away from an entry of the history, once it is shown. */
+/** Gives the focus to the link that led away from an entry of the history, once it is shown. */
 export function keepFocus(): void {
   const idOf = (it: Element): string =>
     JSON.stringify([it.closest('.card')?.ariaLabel, it.getAttribute('href')]);
