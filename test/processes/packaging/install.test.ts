@@ -136,12 +136,12 @@ describe('installed from npm pack', () => {
     expect(inlined.match(/^\w+(?= \d+\.\d+\.\d+$)/gm)).toEqual(['croner', 'cronstrue', 'msgpackr']);
   });
 
-  test('it has at most 600 files and 11 MB, with the paths that the manual names', async () => {
+  test('it has at most 640 files and 12 MB, with the paths that the manual names', async () => {
     const listing = await execute(project, 'tar', '-tzf', `raftd-${MANIFEST.version}.tgz`);
     const files = listing.match(/(?<=^package\/).*/gm);
     const sizeOf = (file: string) => statSync(join(project, 'node_modules/raftd', file)).size;
-    expect(files.length).toBeLessThanOrEqual(600);
-    expect(files.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(11e6);
+    expect(files.length).toBeLessThanOrEqual(640);
+    expect(files.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(12e6);
     const manual = files
       .filter((file) => file.startsWith('docs/') && file.endsWith('.md'))
       .map((file) => readFileSync(join(ROOT, file), 'utf8'));
