@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
+import { AuthTable } from '../src/auth/auth-table.js';
 import { Rights } from '../src/auth/rights.js';
-import { etcdLeaseId, FEATURE_LEVEL } from '../src/index.js';
+import { etcdLeaseId, FEATURE_LEVEL, previewAuth } from '../src/index.js';
 import { bytes, TestLog } from './support.js';
 
 const put = (key, more = {}) => ({ type: 'put', key, value: bytes('v'), guards: [], ...more });
@@ -326,6 +327,41 @@ test.each([
   const { auth } = machine;
   expect(admin(action, name, more).refusal.field).toBe(field);
   expect(machine.auth).toBe(auth);
+});
+
+const BY_CERTIFICATE = { user: 'peer', secret: undefined };
+
+test.each([
+  [10, false],
+  [11, true],
+])('at level %d, a removal outlasts a new user of that name: %s', (level, lasts) => {
+  const { admin, machine } = setUp(undefined, level);
+  admin('user-remove', 'peer');
+  admin('user-add', 'peer');
+  expect(machine.auth.isRemoved(BY_CERTIFICATE)).toBe(lasts);
+  expect('removals' in machine.auth.record).toBe(lasts);
+  expect(machine.auth.shownTo(undefined, true)).not.toHaveProperty('removals');
+});
+
+test('a removal revokes certificates up to its time, also after the clock is set back', () => {
+  let { auth } = setUp().machine;
+  for (const wallMs of [5_000, 2_000])
+    for (const action of ['user-remove', 'user-add'])
+      auth = previewAuth(auth, 'admin', change(action, 'peer'), wallMs);
+  expect([5_000, 5_001].map((ms) => auth.isRemoved(BY_CERTIFICATE, ms))).toEqual([true, false]);
+  expect(auth.isRemoved({ user: 'peer', secret: 'token' }, 0)).toBe(false);
+  expect(auth.isRemoved({ user: 'owner', secret: undefined }, 0)).toBe(false);
+});
+
+test('the last 10,000 removals are kept, and leave room for users', () => {
+  const nameOf = (at) => String(at).padStart(64, '0');
+  const removals = Array.from({ length: 10_000 }, (_, at) => ({ name: nameOf(at), atMs: 1 }));
+  let auth = new AuthTable({ ...setUp().machine.auth.record, removals });
+  auth = previewAuth(auth, 'admin', change('user-remove', 'peer'), 2);
+  const kept = [nameOf(0), nameOf(1), 'peer'].map((name) => auth.removedAtMs(name));
+  expect(kept).toEqual([undefined, 1, 2]);
+  const large = change('role-add', 'large', allow('x'.repeat(2 ** 19), 'read'));
+  expect(previewAuth(auth, 'admin', large, 2).roles.has('large')).toBe(true);
 });
 
 test('users are unknown until the log has reached feature level 5', () => {

@@ -270,12 +270,13 @@ export class Server {
     } else {
       const { clusterId } = node.identity;
       const { timers, peers } = this.#ports;
+      const { featureLevel } = this.#ports.machine;
       const dial: DialClient = (to, hello, handlers) => peers.dialClient(to, hello, handlers);
       const target = { id, address };
       if (connection.isForRenewals) this.#renewalRelays.add(connection);
       this.#relays.set(
         connection,
-        new Relay({ connection, target, clusterId, dial, timers, token }),
+        new Relay({ connection, target, clusterId, featureLevel, dial, timers, token }),
       );
     }
   }

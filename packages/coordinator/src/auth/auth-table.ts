@@ -19,6 +19,7 @@ export class AuthTable {
   readonly bytes: number;
   /** Caches the result of `rightsOf` by user name. */
   readonly #rights = new Map<string, Rights>();
+  #removals: ReadonlyMap<string, number> | undefined;
 
   constructor(record: AuthRecord) {
     const { users, roles } = record;
@@ -49,6 +50,22 @@ export class AuthTable {
     return rights;
   }
 
+  /** When a user of this name was last removed, in Unix milliseconds. */
+  removedAtMs(user: string): number | undefined {
+    this.#removals ??= new Map(this.record.removals?.map(({ name, atMs }) => [name, atMs]));
+    return this.#removals.get(user);
+  }
+
+  /**
+   * Whether a removal has ended a login. For a certificate that was issued before the removal, that
+   * holds also after the name is added again. One without a time counts as old.
+   */
+  isRemoved(principal: Principal | undefined, issuedMs = 0): boolean {
+    const atMs = principal && this.removedAtMs(principal.user);
+    if (principal === undefined || atMs === undefined) return false;
+    return !this.users.has(principal.user) || (principal.secret === undefined && issuedMs <= atMs);
+  }
+
   /**
    * The users and roles visible to a caller, without secret hashes. A non-administrator sees only
    * its own user and roles. Without `details`, it omits what a client of 2.0.0 cannot decode.
@@ -72,9 +89,10 @@ export class AuthTable {
   }
 }
 
-/** The approximate size in a snapshot. It is 0 only if there are no users or roles. */
-export function authBytes({ users, roles }: AuthRecord): number {
+/** The approximate size in a snapshot. It is 0 only if there are no users, roles or removals. */
+export function authBytes({ users, roles, removals = [] }: AuthRecord): number {
   const texts = [
+    ...removals.map(({ name }) => name),
     ...users.flatMap((user) => [user.name, ...user.roles]),
     ...users.flatMap((user) =>
       user.secrets.map(({ id, digest, label = '' }) => id + digest + label),

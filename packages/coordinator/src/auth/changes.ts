@@ -1,9 +1,9 @@
 import { invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
-import { APPS_FROM_LEVEL, AUTH_BYTES_MAX } from '../settings.js';
+import { APPS_FROM_LEVEL, AUTH_BYTES_MAX, REMOVALS_FROM_LEVEL, REMOVALS_MAX } from '../settings.js';
 import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
-import { ADMIN_ROLE, AuthTable } from './auth-table.js';
+import { ADMIN_ROLE, authBytes, AuthTable } from './auth-table.js';
 import { disownLeases } from './ownership.js';
 import type { AuthChange, AuthRecord, Permission, RoleRecord, UserRecord } from './records.js';
 
@@ -24,12 +24,15 @@ export function isAuthName(name: string): boolean {
  */
 export function onAuthChange(state: State, entry: Entry, change: AuthChange): CommandResult {
   const isDated = change.secret?.kind === 'token' && state.featureLevel >= APPS_FROM_LEVEL;
-  const createdAtMs = Math.max(0, Math.floor(entry.timeMs + state.wallOffsetMs));
-  const secret = isDated ? { ...change.secret, createdAtMs } : change.secret;
+  const nowMs = Math.max(0, Math.floor(entry.timeMs + state.wallOffsetMs));
+  const secret = isDated ? { ...change.secret, createdAtMs: nowMs } : change.secret;
   const changed = changeOf(state.auth, entry.user, { ...change, secret });
   if ('code' in changed) return refused(changed);
-  const table = new AuthTable({ ...state.auth.record, ...changed });
-  if (table.bytes > AUTH_BYTES_MAX) {
+  const isRecorded = change.action === 'user-remove' && state.featureLevel >= REMOVALS_FROM_LEVEL;
+  const recorded = isRecorded && recordRemoval(state.auth, change.name, nowMs);
+  const table = new AuthTable({ ...state.auth.record, ...changed, ...recorded });
+  // The removals have a limit of their own, because nobody can delete them to make room.
+  if (authBytes({ ...table.record, removals: [] }) > AUTH_BYTES_MAX) {
     return refused({ code: 'LIMIT_EXCEEDED', field: 'users and roles', limit: AUTH_BYTES_MAX });
   }
   const isAdmin = ({ name }: UserRecord): boolean =>
@@ -42,6 +45,13 @@ export function onAuthChange(state: State, entry: Entry, change: AuthChange): Co
   state.auth = table;
   if (change.action === 'user-remove') disownLeases(state, change.name);
   return { type: 'done' };
+}
+
+function recordRemoval(table: AuthTable, name: string, nowMs: number): Partial<AuthRecord> {
+  const others = table.record.removals?.filter((it) => it.name !== name) ?? [];
+  // A clock that was set back must not make a revoked certificate valid again.
+  const atMs = Math.max(nowMs, table.removedAtMs(name) ?? 0);
+  return { removals: [...others, { name, atMs }].slice(-REMOVALS_MAX) };
 }
 
 /** The fields of the `AuthRecord` that a change replaces, or the reason why it is refused. */

@@ -7,14 +7,15 @@ import type { AuthChange } from './records.js';
 
 /**
  * Returns the users and roles that would result from a change. Does not apply the change or check
- * the sender's permissions.
+ * the sender's permissions. `wallMs` is the time of the change.
  */
 export function previewAuth(
   auth: AuthTable,
   user: string | undefined,
   change: AuthChange,
+  wallMs: number,
 ): AuthTable {
-  const state = { ...createState(), auth, featureLevel: FEATURE_LEVEL };
+  const state = { ...createState(), auth, featureLevel: FEATURE_LEVEL, wallOffsetMs: wallMs };
   onAuthChange(state, { ...beginEntry(state), user }, change);
   return state.auth;
 }

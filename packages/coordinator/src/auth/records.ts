@@ -40,11 +40,20 @@ export interface UserRecord {
   readonly secrets: readonly Secret[];
 }
 
+/** The last removal of a user. It revokes the certificates that were issued for the name before. */
+export interface Removal {
+  readonly name: string;
+  /** In Unix milliseconds. */
+  readonly atMs: number;
+}
+
 export interface AuthRecord {
   readonly enabled: boolean;
   readonly users: readonly UserRecord[];
   /** All roles except the built-in `admin`. */
   readonly roles: readonly RoleRecord[];
+  /** Oldest first. Absent if there are none, and in query results. */
+  readonly removals?: readonly Removal[];
 }
 
 /** Who sent a request, as verified by the node that accepted the connection. */

@@ -4,8 +4,7 @@ import 'reflect-metadata';
 import { createPrivateKey, KeyObject, randomBytes, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
 import * as x509 from '@peculiar/x509';
-import { loadCertificates, NODE_UNIT } from '@raftd/transport';
-import { BACKDATED_MS, CA_NAME } from './ca-age.js';
+import { BACKDATED_MS, CA_NAME, loadCertificates, NODE_UNIT, serialNumberAt } from '@raftd/transport';
 
 /** A certificate and its private key, in PEM format. */
 export interface KeyPair {
@@ -81,10 +80,12 @@ export class Authority {
     const { serverAuth, clientAuth } = x509.ExtendedKeyUsage;
     const names = hosts?.map((value) => ({ type: isIP(value) ? 'ip' : 'dns', value }) as const);
     const issuerId = this.#certificate.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId;
+    const nowMs = Date.now();
     const certificate = await x509.X509CertificateGenerator.create({
+      serialNumber: serialNumberAt(nowMs),
       subject: [...(hosts ? [{ OU: [NODE_UNIT] }] : []), { CN: [name] }],
       issuer: this.#certificate.subjectName,
-      ...validity(days),
+      ...validity(days, nowMs),
       publicKey: keys.publicKey,
       signingKey: this.#key,
       signingAlgorithm: { ...ALGORITHM, name: this.#key.algorithm.name },
@@ -104,9 +105,8 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
   return webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
 }
 
-function validity(days: number): { notBefore: Date; notAfter: Date } {
+function validity(days: number, now = Date.now()): { notBefore: Date; notAfter: Date } {
   if (days === Infinity) return { notBefore: new Date(0), notAfter: NEVER };
-  const now = Date.now();
   return { notBefore: new Date(now - BACKDATED_MS), notAfter: new Date(now + days * DAY_MS) };
 }
 

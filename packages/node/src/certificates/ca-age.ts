@@ -1,10 +1,4 @@
-import type { LoadedCertificates } from '@raftd/transport';
-
-/** The start of the common name of a CA from `raftctl cert`. */
-export const CA_NAME = 'raftd CA';
-
-/** Certificates from `raftctl cert` start this much earlier, for clocks that are behind. */
-export const BACKDATED_MS = 3_600_000;
+import { BACKDATED_MS, CA_NAME, type LoadedCertificates } from '@raftd/transport';
 
 const DATED_NAME = new RegExp(`^CN=${CA_NAME} \\w+ of (\\S+)$`);
 

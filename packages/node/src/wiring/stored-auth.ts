@@ -59,5 +59,6 @@ function after(auth: AuthTable, { payload }: Entry): AuthTable {
   const { command, principal } = decoded.value;
   const isAllowed = !auth.record.enabled || auth.rightsOf(principal)?.isAdmin === true;
   if (command.type !== 'auth-change' || !isAllowed) return auth;
-  return previewAuth(auth, principal?.user, command);
+  // The time of a removal is known only once it is applied, so assume the latest.
+  return previewAuth(auth, principal?.user, command, Date.now());
 }

@@ -1,4 +1,4 @@
-import { optional, row, text } from '../wire/fields.js';
+import { natural, optional, row, text } from '../wire/fields.js';
 
 /** An API token, or a user and a password. If both are given, the token is tried first. */
 export interface Credentials {
@@ -13,9 +13,17 @@ export interface Remote {
   readonly address: string;
   /** The name in a verified client certificate. */
   readonly user?: string | undefined;
+  /** When that certificate was issued, in Unix milliseconds, or `IRREVOCABLE`. */
+  readonly issuedMs?: number | undefined;
   /** The node id in a verified node certificate. */
   readonly node?: string | undefined;
 }
+
+/** The `issuedMs` of a login that works whenever its user exists. */
+export const IRREVOCABLE: number = Number.MAX_SAFE_INTEGER;
+
+/** The feature level from which every member can decode `issuedMs`. */
+export const ISSUE_TIMES_FROM_LEVEL = 11;
 
 export const CREDENTIAL_CHARS_MAX = 1024;
 
@@ -40,13 +48,15 @@ export function readCredentials(value: unknown): Credentials {
   return { token, user, password };
 }
 
-export function packRemote({ address, user, node }: Remote): readonly unknown[] {
-  return [address, user, node];
+export function packRemote({ address, user, node, issuedMs }: Remote): readonly unknown[] {
+  return [address, user, node, ...(issuedMs === undefined ? [] : [issuedMs])];
 }
 
 export function readRemote(value: unknown): Remote {
-  const [address = '', user, node] = readTexts(value, ['address', 'user', 'node']);
-  return { address, user, node };
+  const hasTime = Array.isArray(value) && value.length === 4;
+  const texts = hasTime ? value.slice(0, 3) : value;
+  const [address = '', user, node] = readTexts(texts, ['address', 'user', 'node']);
+  return { address, user, node, ...(hasTime && { issuedMs: natural(value[3], 'issuedMs') }) };
 }
 
 function readTexts(value: unknown, names: readonly string[]): readonly (string | undefined)[] {

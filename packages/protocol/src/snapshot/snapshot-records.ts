@@ -111,7 +111,7 @@ export function readSnapshotRecord(value: unknown): SnapshotRecord {
   const fields = taggedRow(value, 'record');
   switch (fields[0]) {
     case SNAPSHOT_RECORD.auth:
-      expectLength(fields, 'auth', 4);
+      expectLength(fields, 'auth', fields.length === 5 ? 5 : 4);
       return { type: 'auth', auth: readAuth(fields.slice(1)) };
     case SNAPSHOT_RECORD.session:
       return readSession(fields);

@@ -14,7 +14,7 @@ import {
 } from '@raftd/protocol';
 import type { ServerOptions } from '../options.js';
 import type { Ports } from '../ports.js';
-import type { Connection } from '../requests/connections.js';
+import type { Connection, Connections } from '../requests/connections.js';
 import type { Watches } from '../watches/watches.js';
 import { withKeysAsText } from './audit-text.js';
 import { RefusalLog } from './refusal-log.js';
@@ -23,19 +23,21 @@ import { checkRequest, checkWatch } from './request-rules.js';
 /** What a node's certificate may send. `raftctl doctor` tests connections with `unwatch`. */
 const NODE_REQUESTS: readonly ClientRequest['type'][] = ['status', 'member-list', 'unwatch'];
 
-/** Checks requests on arrival, ends watches that lose permission, and writes the audit log. */
+/** Checks requests on arrival, ends what has lost its permission, and writes the audit log. */
 export class AccessControl {
   readonly #options: ServerOptions;
   readonly #ports: Ports;
   readonly #watches: Watches;
+  readonly #connections: Connections;
   readonly #refusals: RefusalLog;
   /** The users and roles as they were when watch permissions were last checked. */
   #reviewed: AuthTable | undefined;
 
-  constructor(options: ServerOptions, ports: Ports, watches: Watches) {
+  constructor(options: ServerOptions, ports: Ports, watches: Watches, connections: Connections) {
     this.#options = options;
     this.#ports = ports;
     this.#watches = watches;
+    this.#connections = connections;
     this.#refusals = new RefusalLog(ports.log, ports.timers);
   }
 
@@ -98,11 +100,14 @@ export class AccessControl {
         outcome: refusal?.code ?? 'ok',
       });
     }
-    this.reviewWatches();
+    this.review();
   }
 
-  /** If the users or roles have changed, ends the watches that are no longer permitted. */
-  reviewWatches(): void {
+  /**
+   * If the users or roles have changed, ends the watches that are no longer permitted, and the
+   * connections of removed users.
+   */
+  review(): void {
     const { auth } = this.#ports.machine;
     if (auth === this.#reviewed) return;
     this.#reviewed = auth;
@@ -113,6 +118,13 @@ export class AccessControl {
       if (error !== undefined) connection.flush();
       return error;
     });
+    const newest = this.#ports.storedAuth.auth ?? auth;
+    if (newest?.record.enabled !== true) return;
+    for (const connection of this.#connections.all) {
+      if (!newest.isRemoved(connection.principal, connection.remote?.issuedMs)) continue;
+      connection.flush();
+      connection.close(refusalBody({ code: 'UNAUTHENTICATED' }));
+    }
   }
 
   #denied({ principal, remote }: Connection, { message: reason }: ErrorBody): void {
@@ -140,13 +152,14 @@ export class AccessControl {
   }
 
   #check<T>(
-    { principal }: Connection,
+    { principal, remote }: Connection,
     rule: (rights: Rights, subject: T) => Refusal | undefined,
     subject: T,
   ): ErrorBody | undefined {
     const auth = this.#ports.storedAuth.auth ?? this.#ports.machine.auth;
     if (auth?.record.enabled !== true) return undefined;
-    const rights = auth.rightsOf(principal);
+    const isRemoved = auth.isRemoved(principal, remote?.issuedMs);
+    const rights = isRemoved ? undefined : auth.rightsOf(principal);
     const refusal = rights ? rule(rights, subject) : ({ code: 'UNAUTHENTICATED' } as const);
     return refusal && refusalBody(refusal);
   }

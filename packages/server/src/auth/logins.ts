@@ -113,13 +113,23 @@ export class Logins {
     const auth = this.#auth();
     const principal = remote?.user ? { user: remote.user, secret: undefined } : undefined;
     const isOpen = auth?.record.enabled !== true || remote?.node !== undefined;
-    if (isOpen || auth.rightsOf(principal) !== undefined) return { principal };
+    if (isOpen) return { principal };
+    if (principal === undefined)
+      return refused('this cluster requires a client certificate, an API token or a password');
+    const { user } = principal;
+    if (!auth.users.has(user))
+      return refused(`the certificate names ${user}, who is not a user of this cluster`);
+    if (!auth.isRemoved(principal, remote?.issuedMs)) return { principal };
+    const [issued, removed] = [remote?.issuedMs, auth.removedAtMs(user)].map(dateOf);
     return refused(
-      principal === undefined
-        ? 'this cluster requires a client certificate, an API token or a password'
-        : `the certificate names ${principal.user}, who is not a user of this cluster`,
+      `the certificate is dated ${issued}, and a user ${user} was removed at ${removed}; ` +
+        'issue one with a later date',
     );
   }
+}
+
+function dateOf(ms = 0): string {
+  return new Date(ms).toISOString();
 }
 
 function refused(message: string): ErrorBody {

@@ -260,6 +260,10 @@ export class Connections implements ConnectionListener {
     return this.#all.size;
   }
 
+  get all(): Iterable<Connection> {
+    return this.#all;
+  }
+
   open(client: ClientConnection): Connection {
     const connection = new Connection(client, this.#limits, this);
     this.#all.add(connection);

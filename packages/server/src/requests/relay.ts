@@ -1,6 +1,7 @@
 import {
   type ClientRequest,
   errorBody,
+  ISSUE_TIMES_FROM_LEVEL,
   type MemberAddress,
   type ServerToClientFrame,
   type Welcome,
@@ -16,6 +17,7 @@ export interface RelayOptions {
   readonly connection: Connection;
   readonly target: MemberAddress;
   readonly clusterId: string;
+  readonly featureLevel: number;
   readonly dial: DialClient;
   /** The client's verified login token, if it has one. The relay uses it to log in to `target`. */
   readonly token: string | undefined;
@@ -37,7 +39,9 @@ export class Relay {
     this.#options = options;
     const { target, clusterId, dial, token, connection } = options;
     const credentials = token === undefined ? undefined : { token };
-    const { remote: forwarded, isForRenewals } = connection;
+    const { remote, isForRenewals } = connection;
+    const hasTimes = options.featureLevel >= ISSUE_TIMES_FROM_LEVEL;
+    const forwarded = hasTimes ? remote : remote && { ...remote, issuedMs: undefined };
     // The hello below does not ask for a further relay, so relays cannot form a chain or a loop.
     this.#upstream = dial(
       target,

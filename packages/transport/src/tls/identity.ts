@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { errorBody, type ErrorBody, type Remote } from '@raftd/protocol';
+import { issuedMsOf } from './issue-time.js';
 import { certificateProblem } from './problems.js';
 
 /** The organizational unit that marks a node certificate. */
@@ -37,7 +38,8 @@ export function remoteOf(
   if (certificate === undefined || name === undefined) return { address };
   const isMarked = [certificate.subject.OU].flat().includes(NODE_UNIT);
   const isNode = isServerCertificate(certificate) && (isMarked || isMember(name));
-  return isNode ? { address, node: name } : { address, user: name };
+  if (isNode) return { address, node: name };
+  return { address, user: name, issuedMs: issuedMsOf(certificate) };
 }
 
 export function isEncrypted(socket: Socket): socket is TLSSocket {
