@@ -11,7 +11,7 @@ const PATIENCE_MS = 90_000;
 /** Commands that a reader repeats until the cluster has settled. */
 const REPEATABLE = new RegExp(
   '^(curl|get|metrics|(RAFTD_\\S+ )?raftctl (--endpoints \\S+ )?(status|member list|doctor|' +
-    'snapshot verify|leader transfer|election (ls|show|history)))',
+    'secret status|snapshot verify|leader transfer|election (ls|show|history)))',
 );
 /** A command inside a sentence. */
 const INLINE = /`((?:raftctl|raftd|systemctl|chown|curl|sudo|pm2) [^`]+)`/;

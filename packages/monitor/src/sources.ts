@@ -44,6 +44,8 @@ export interface NodeSources {
   certificateWarningMs?(): number | undefined;
   /** Why the certificate files on disk cannot be loaded. */
   certificateProblem(): string | undefined;
+  /** Undefined for a node without a secret. */
+  secret?(): SecretStatus | undefined;
   /** The HOST:PORT that the node is bound to. */
   readonly listen?: string;
   /** Why the event history cannot be written. */
@@ -72,4 +74,11 @@ export interface Sources extends NodeSources {
   readonly fsync: Latency;
   /** How late the server's timers run. */
   readonly loopDelay: Latency;
+}
+
+export interface SecretStatus {
+  /** The ids of the secrets that the node trusts. It uses the first. */
+  readonly ids: readonly string[];
+  /** Whether every user of the node's host may read the file. */
+  readonly isReadableByAll: boolean;
 }

@@ -27,20 +27,18 @@ const withToken = (host: string, user: string): Action => {
 };
 const filesOf = (name: string): string[] => [`tls/${name}.crt`, `tls/${name}.key`];
 
-const followUntilReloaded: Action = async ({ hosts, link }) => {
-  const reloadsOf = async (host) =>
-    (await host.run('journalctl -u raftd -n 100000')).split('tls_reloaded').length;
-  const all = [...hosts.values()];
-  const before = await Promise.all(all.map(reloadsOf));
-  await link();
-  for (const [at, host] of all.entries())
-    await expect.poll(() => reloadsOf(host), EVENTUALLY).toBeGreaterThan(before[at]);
-};
-
 /** Replaces the CA file of the service `billing`. */
 async function giveCa({ site }: { site: Deployment }): Promise<void> {
   site.worker.write('ca.crt', site.own.read(site.ca));
   await site.worker.run('install -o billing -m 400 ca.crt /opt/billing');
+}
+
+/** Gives the new CAs to the service `billing`, and to the workers of the application `shop`. */
+async function giveTrust({ site }: { site: Deployment }): Promise<void> {
+  await giveCa({ site });
+  await site.admin('raftctl app url shop > billing.url');
+  site.copy(site.worker, 'billing.url');
+  await site.worker.run('install -o billing -m 400 billing.url /etc/raftd');
 }
 
 export async function giveCredentials(site: Deployment): Promise<void> {
@@ -226,17 +224,23 @@ const onEachNode = async ({ site, link }: Parameters<Action>[0]): Promise<void> 
 const OTHERS: Record<string, Record<string, Action>> = {
   'applications#add-an-application': {},
   'security#lost-admin-credentials': {},
+  'security#a-stolen-secret': {
+    '[Replace the secret]': follow,
+    'Give every worker a new token or URL': async ({ site }) => {
+      await site.admin('raftctl user token billing > billing.token');
+      site.copy(site.worker, 'billing.token');
+      await site.worker.run('install -o billing -m 400 billing.token /opt/billing');
+    },
+    '[Revoke all other logins]': follow,
+  },
+  'security#a-stolen-token': {},
   'certificates#replace-the-secret': {
-    'give the workers and Prometheus the longer': giveCa,
-    'the new URL from `raftctl app url billing --tls-ca raftd.secret.crt`': async ({ site }) =>
-      site.worker.write(
-        '/etc/raftd/billing.url',
-        await site.admin('raftctl app url shop --tls-ca raftd.secret.crt'),
-      ),
-    '[Install that file]': followUntilReloaded,
-    '[Install it again]': followUntilReloaded,
-    '[Install the new secret]': followUntilReloaded,
-    'give the clients the new': giveCa,
+    'For each of these stages, `raftctl secret replace`': ignore,
+    '[Install the file]': follow,
+    'the URL from `raftctl app url billing`': giveTrust,
+    '[Install the second file]': follow,
+    '[Install the last file]': follow,
+    'by repeating step 3': giveTrust,
   },
   'certificates#use-certificate-files': {
     'put these settings in place of `secret-file`': ({ site, hosts, block }) => {

@@ -87,6 +87,8 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'job next': () => ['@daily'],
   'cert init': () => ['--peers', 'n1=a:1', '--out', shared.cluster.certificates.directory],
   'cert secret': () => [`${shared.cluster.directory}/raftd.secret`],
+  'secret status': withSecret,
+  'secret replace': withSecret,
   'cert node': () => ['n2', 'b', '--out', shared.cluster.certificates.directory],
   'cert client': () => ['user', '--out', shared.cluster.certificates.directory],
   'app add': () => ['shop'],
@@ -100,6 +102,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'user token': () => ['user'],
   'user revoke-token': async () => ['user', (await shared.client.auth.createToken('user')).id],
   'user password': async () => ['user', '--new-password-file', await secretFile('password')],
+  'user revoke-all': () => ['--yes'],
   'user list': () => [],
   'user revoke': () => ['user', 'role'],
   'user remove': () => ['user'],
@@ -134,6 +137,14 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
 
 /** Commands that run until they are interrupted. */
 const STREAMS = new Set(['cron', 'watch', 'election campaign', 'election observe']);
+
+/** Starts a node with the file of `cert secret`. */
+async function withSecret(): Promise<Arguments> {
+  const flags = ['--secret-file', `${shared.cluster.directory}/raftd.secret`];
+  const cluster = await startCluster({ nodes: 1, flags });
+  onTestFinished(() => cluster.stop());
+  return [...flags, '--endpoints', cluster.address('n1')];
+}
 
 async function secretFile(secret: string): Promise<string> {
   const file = join(shared.cluster.directory, 'secret');

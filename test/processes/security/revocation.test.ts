@@ -1,6 +1,6 @@
 // What is revoked stays revoked.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -114,4 +114,36 @@ test('admin removes itself, and only the secret logs in again once the user is b
   await second.auth.addUser({ name: 'admin', roles: ['admin'] });
   await login(cluster, AS_ADMIN.tls);
   await expect(login(cluster, issued)).rejects.toThrow('admin was removed');
+});
+
+test('"user revoke-all" ends every token and password that is not kept', async () => {
+  await using cluster = await start(1);
+  const endpoints = addressesOf(cluster);
+  await using admin = await connect(endpoints, AS_ADMIN);
+  const revokeAll = (args: string[], added = {}) =>
+    run('raftctl', ['user', 'revoke-all', ...args], {
+      environment: { RAFTD_ENDPOINTS: endpoints, RAFTD_SECRET_FILE: SECRET, ...added },
+    });
+  await admin.auth.addUser({ name: 'thief', roles: ['admin'], password: 'password' });
+  const [own, stolen] = [await admin.auth.createToken('admin'), await admin.auth.createToken('admin')];
+  const file = join(scratch, 'own.token');
+  writeFileSync(file, own.token);
+  const before = await admin.auth.status();
+  for (const [args, added, says] of [
+    [['--keep', file], {}, 'add --yes'],
+    [['--yes', '--keep', CA], {}, 'has no API token'],
+    [['--yes', '--keep', '0'.repeat(32)], {}, 'found no token'],
+    [['--yes', '--keep', file], { RAFTD_API_TOKEN: stolen.token }, 'your own login'],
+  ])
+    expect((await revokeAll(args, added)).stderr).toContain(says);
+  expect(await admin.auth.status()).toEqual(before);
+
+  const { code } = await revokeAll(['--yes', '--keep', file], { RAFTD_API_TOKEN: own.token });
+  expect([code, (await admin.auth.status()).users]).toMatchObject([
+    0,
+    [
+      { name: 'admin', tokens: [own.id] },
+      { name: 'thief', hasPassword: false },
+    ],
+  ]);
 });

@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
@@ -12,7 +12,7 @@ import { allocatePorts, Certificates, startCluster } from '@raftd/scripts';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 
 import { connect } from '../../src/built-client.js';
-import { logged, run, untilVoters } from '../../src/index.js';
+import { logged, PATIENT, run, untilVoters } from '../../src/index.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-secret-'));
 const SECRET = join(scratch, 'raftd.secret');
@@ -146,43 +146,99 @@ test('a running node keeps its certificate while the file is damaged', async () 
 });
 
 test('the secret is replaced while a lock stays held, and the old one is then refused', async () => {
-  const [file, ca, next] = ['used.secret', 'used.crt', 'next.secret'].map((it) =>
-    join(scratch, it),
-  );
-  await run('raftctl', ['cert', 'secret', next]);
-  writeFileSync(file, read(SECRET));
-  writeFileSync(ca, read(CA));
-  const flags = ['--secret-file', file, '--log-level', 'info'];
-  await using cluster = await startCluster({ nodes: 3, flags });
+  const [file, url] = ['own.secret', 'shop.url'].map((it) => join(scratch, it));
+  const fileOf = (id: string) => join(scratch, `${id}.secret`);
+  const install = (...ids: string[]) => ids.forEach((id) => copyFileSync(file, fileOf(id)));
+  copyFileSync(SECRET, file);
+  install('n1', 'n2', 'n3');
+  const wrapper = (id: string) => ['env', `RAFTD_SECRET_FILE=${fileOf(id)}`];
+  await using cluster = await startCluster({ nodes: 3, flags: PATIENT, wrapper });
   const endpoints = addressesOf(cluster);
-  await raftctl(endpoints, 'user add billing --role admin');
-  const token = (await raftctl(endpoints, 'user token billing')).stdout;
-  await using worker = await connect(endpoints, { ...SLOW, tls: { ca }, auth: { token } });
+  const admin = (line: string) => raftctl(endpoints, line, { RAFTD_SECRET_FILE: file });
+  const secret = async (line: string) => JSON.parse((await admin(`secret ${line} -o json`)).stdout);
+  writeFileSync(url, (await admin('app add shop')).stdout);
+  vi.stubEnv('RAFTD_URL_FILE', url);
+  await using worker = await connect(undefined, SLOW).finally(() => vi.unstubAllEnvs());
   const lock = await worker.lock('report').acquire({ ttlMs: 60_000 });
-  writeFileSync(ca, read(CA) + read(`${next}.crt`));
-  await using thief = await connect(endpoints, { tls: { ca, cert: SECRET, key: SECRET } });
-  for (const secrets of [[SECRET, next], [next, SECRET], [next]]) {
-    const reloads = () => cluster.ids.map((id) => logged(cluster.node(id), 'tls_reloaded').length);
-    const before = reloads();
-    await thief.put('still trusted', '');
-    writeFileSync(file, secrets.map(read).join(''));
-    await expect.poll(reloads).toEqual(before.map((count) => count + 1));
-    const status = await raftctl(endpoints, 'auth status', { RAFTD_SECRET_FILE: file });
-    expect(status.stdout).toContain('you are admin');
-  }
+  await using thief = await connect(endpoints, { tls: { ca: CA, cert: SECRET, key: SECRET } });
+
+  expect((await secret('replace')).next).toContainEqual(expect.stringContaining('app url shop'));
+  install('n1', 'n2');
+  await expect.poll(async () => (await secret('status')).next).toEqual([`install ${file} on n3`]);
+  const trusting = read(file);
+  const early = await run('raftctl', ['secret', 'replace', '--force', '--timeout', '3s'], {
+    environment: { RAFTD_SECRET_FILE: file, RAFTD_ENDPOINTS: endpoints },
+  });
+  expect([early.stderr, read(file)]).toEqual([`raftctl: first install ${file} on n3\n`, trusting]);
+  expect((await admin('doctor')).stdout).toMatch(/not finished.*raftctl secret status/s);
+  install('n3');
+  writeFileSync(url, (await admin('app url shop')).stdout);
+  expect(await secret('replace')).toMatchObject({ stage: 'used' });
+  install('n1', 'n2', 'n3');
+  await thief.put('still trusted', '');
+  const outdated = { RAFTD_SECRET_FILE: saved(trusting) };
+  const advice = async () => (await raftctl(endpoints, 'secret status', outdated)).stdout;
+  await expect.poll(advice).toContain('with the later version');
+
+  await cluster.kill('n3', 'SIGTERM');
+  expect((await admin('secret replace')).stderr).toMatch(/first make n3 answer.*--force/);
+  await cluster.startNode('n3');
+  expect(await secret('replace')).toMatchObject({ stage: 'single' });
+  install('n1', 'n2', 'n3');
   const stolen = () => thief.get('still trusted', { timeoutMs: 2_000 }).then(String, String);
   await expect.poll(stolen, { timeout: 20_000 }).toContain('RaftdError');
-  await lock.guard.put('report', 'kept');
-  expect(await stolen()).toContain('RaftdError');
-  writeFileSync(ca, read(`${next}.crt`));
   for (const id of cluster.ids) {
     expect(logged(cluster.node(id), 'tls_trust_changed')).toEqual([]);
     await cluster.kill(id, 'SIGTERM');
     await cluster.startNode(id);
     await lock.guard.put('report', id);
   }
-  const old = await raftctl(endpoints, 'auth status', { RAFTD_TLS_CA: ca });
+  const old = await raftctl(endpoints, 'auth status', { RAFTD_TLS_CA: `${file}.crt` });
   expect(old.stderr).toContain('rejected the certificate of "admin"');
+  const { stderr } = await raftctl(endpoints, 'doctor');
+  expect(stderr).toMatch(/do not have the secret in .*it was replaced/);
+  expect(stderr).not.toContain('--tls-ca');
+
+  copyFileSync(SECRET, fileOf('n3'));
+  const doctor = async () => (await admin('doctor')).stdout;
+  await expect.poll(doctor).toMatch(/reachable +The node has another secret/);
+  expect(await secret('replace --force')).toMatchObject({ stage: 'trusted' });
+});
+
+test('"secret replace" refuses a secret that it cannot rewrite', async () => {
+  await using cluster = await start(1);
+  for (const [RAFTD_SECRET_FILE, says] of [
+    ['', '--secret-file or RAFTD_SECRET_FILE'],
+    [read(SECRET), 'must be a path'],
+    [saved(read(SECRET) + read(SECRET)), 'several secrets'],
+  ]) {
+    const refused = await raftctl(addressesOf(cluster), 'secret replace', { RAFTD_SECRET_FILE });
+    expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining(says) });
+  }
+});
+
+test("doctor reports a secret that everyone can read, or that is a worker's CA", async () => {
+  const file = join(scratch, 'open.secret');
+  copyFileSync(SECRET, file);
+  await using cluster = await startCluster({ nodes: 1, flags: ['--secret-file', file] });
+  const endpoints = addressesOf(cluster);
+  const findings = async (environment) => {
+    const { checks } = JSON.parse((await raftctl(endpoints, 'doctor -o json', environment)).stdout);
+    return checks.filter(({ check }) => check === 'secret').map((it) => `${it.node} ${it.detail}`);
+  };
+  await raftctl(endpoints, 'user add billing');
+  const RAFTD_API_TOKEN = (await raftctl(endpoints, 'user token billing')).stdout.trim();
+  const asWorker = (RAFTD_TLS_CA) => ({ RAFTD_SECRET_FILE: '', RAFTD_TLS_CA, RAFTD_API_TOKEN });
+  expect((await raftctl(endpoints, 'doctor', asWorker(SECRET))).stderr).toContain('its CA file');
+  await raftctl(endpoints, 'user grant billing admin');
+  expect(await findings(asWorker(SECRET))).toEqual([expect.stringContaining('its CA file')]);
+  expect(await findings(asWorker(CA))).toEqual([]);
+  expect(await findings({ RAFTD_SECRET_FILE: file })).toEqual([]);
+  chmodSync(file, 0o644);
+  expect(await findings({ RAFTD_SECRET_FILE: file })).toEqual([
+    'null every user of this machine can read the secret',
+    'n1 every user of its host can read the secret',
+  ]);
 });
 
 const blocks = () => read(SECRET).split(/(?=-----BEGIN)/);

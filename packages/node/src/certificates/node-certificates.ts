@@ -1,7 +1,9 @@
 import type { Logger } from '@raftd/server';
 import {
+  caIdOf,
   CertificateError,
   certificateValidity,
+  isReadableByAll,
   isSamePems,
   type LoadedCertificates,
   loadCertificates,
@@ -66,6 +68,13 @@ export class NodeCertificates {
 
   get current(): LoadedCertificates {
     return this.#current;
+  }
+
+  /** Describes the secrets in use. Undefined with certificate files. */
+  get secret(): { readonly ids: readonly string[]; readonly isReadableByAll: boolean } | undefined {
+    if (!('secret' in this.#files)) return undefined;
+    const ids = this.#current.authorities.map(caIdOf);
+    return { ids, isReadableByAll: isReadableByAll(this.#files.secret) };
   }
 
   /** Why the latest reload failed, if it did. */

@@ -59,6 +59,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
       return validity && warningTimeMs(validity);
     },
     certificateProblem: () => certificates?.problem,
+    secret: () => certificates?.secret,
     backups: node.backups,
     clients: node.clients,
     listen: `${isIPv6(host) ? `[${host}]` : host}:${port}`,

@@ -25,6 +25,11 @@ export function certificateProblem(code: string): string {
   return PROBLEMS[code] ?? code;
 }
 
+/** Whether an OpenSSL verification code says that no trusted CA has signed the certificate. */
+export function isUntrusted(code: unknown): boolean {
+  return PROBLEMS[String(code)] === UNTRUSTED;
+}
+
 /** Whether the other side answered a TLS handshake in plain text. */
 export function isPlainAnswer({ message }: Error): boolean {
   return /wrong version number|packet length too long/.test(message);

@@ -1,13 +1,14 @@
 import { RaftdError } from '@raftd/client';
-import { authFrom, coreOf, isInsecure } from '@raftd/client/internal';
+import { coreOf } from '@raftd/client/internal';
 import type { StatusDocument } from '@raftd/monitor';
-import { loadCertificates, NODE_UNIT, readPems, TlsDialer } from '@raftd/transport';
+import { NODE_UNIT } from '@raftd/transport';
 import type { Command } from 'commander';
 import { printable } from '@raftd/protocol';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { tlsOf } from '../session/connect.js';
+import { notice } from '../output/notice.js';
 import type { Output } from '../output/output.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 import {
@@ -22,9 +23,8 @@ import { leaseLoadFindings } from './lease-load.js';
 import { probePeers } from './peer-probe.js';
 import { withProblems } from './problems.js';
 import { recoveryFindings } from './recovery.js';
+import { nodeSecretFindings, ownSecretFindings } from './secret.js';
 import { appFindings } from './apps.js';
-
-const PROBE_TIMEOUT_MS = 5_000;
 
 export function addDoctorCommand(program: Command, globals: () => GlobalOptions): void {
   program
@@ -37,18 +37,10 @@ function doctor(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const status = await client.status();
     const { nodes, leader } = status;
-    const { probe, probeNodes } = await import('./probe.js');
-    const auth = authFrom(globals.settings.environment);
-    const tls = tlsOf(globals);
-    const loaded = tls && loadCertificates(readPems(tls));
-    const dialer = loaded && new TlsDialer({ ...tls, context: () => loaded.context });
-    const allowsPlainText = tls?.optional === true || isInsecure(process.env);
-    const options = {
-      dialer,
-      auth,
-      allowsPlainText,
-      timeoutMs: Math.min(globals.timeoutMs, PROBE_TIMEOUT_MS),
-    };
+    const { probe, probeNodes, probeOptionsOf } = await import('./probe.js');
+    const options = probeOptionsOf(globals);
+    const { auth, loaded } = options;
+    const own = ownSecretFindings(tlsOf(globals), auth !== undefined);
     const probed = await probeNodes(status, coreOf(client).endpoints.addresses, options);
     const examined = await Promise.all(
       probed.map(async (it): Promise<ProbedNode> => {
@@ -57,6 +49,8 @@ function doctor(globals: GlobalOptions): Promise<void> {
       }),
     );
     if (examined.some((it) => it.probe.type === 'denied')) {
+      // A worker's login usually lacks the permission, and these findings are about its host.
+      for (const { detail, remedy } of own) notice(`warning: ${detail}. ${remedy}`);
       const details = { lacking: 'monitor', name: '' };
       const error = new RaftdError('PERMISSION_DENIED', 'doctor needs the monitor permission', {
         details,
@@ -80,6 +74,8 @@ function doctor(globals: GlobalOptions): Promise<void> {
     const checks = [
       ...withProblems(found, examined),
       ...unaddressed,
+      ...own,
+      ...nodeSecretFindings(examined),
       ...leaseLoadFindings(examined),
       ...(leader === undefined ? [] : await jobFindings(client, askLeader, isNode)),
       ...(leader === undefined ? [] : recoveryFindings(examined, leader)),

@@ -3,19 +3,36 @@ import * as https from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import type { ClusterStatus, ConnectOptions } from '@raftd/client';
-import { plainTextProblem } from '@raftd/client/internal';
+import { authFrom, isInsecure, plainTextProblem } from '@raftd/client/internal';
 import type { StatusDocument } from '@raftd/monitor';
-import { peerCertificate, type TlsDialer } from '@raftd/transport';
+import { type LoadedCertificates, loadCertificates, peerCertificate, readPems, TlsDialer } from '@raftd/transport';
 
+import { type ConnectionOptions, tlsOf } from '../session/connect.js';
 import type { Probe, ProbedNode } from './checks.js';
 
+const PROBE_TIMEOUT_MS = 5_000;
+
 export interface ProbeOptions {
+  /** The certificates with which `dialer` connects. */
+  readonly loaded?: LoadedCertificates | undefined;
   readonly dialer: TlsDialer | undefined;
   readonly auth: ConnectOptions['auth'];
   /** Whether `auth` may be sent beyond loopback without TLS. */
   readonly allowsPlainText: boolean;
   readonly timeoutMs: number;
   readonly query?: string;
+}
+
+export function probeOptionsOf(globals: ConnectionOptions): ProbeOptions {
+  const tls = tlsOf(globals);
+  const loaded = tls && loadCertificates(readPems(tls));
+  return {
+    loaded,
+    dialer: loaded && new TlsDialer({ ...tls, context: () => loaded.context }),
+    auth: authFrom(globals.settings.environment),
+    allowsPlainText: tls?.optional === true || isInsecure(process.env),
+    timeoutMs: Math.min(globals.timeoutMs, PROBE_TIMEOUT_MS),
+  };
 }
 
 /**

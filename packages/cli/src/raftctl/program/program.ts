@@ -23,6 +23,7 @@ import { addAuthCommands } from '../security/auth-commands.js';
 import { addCertCommands } from '../security/cert-commands.js';
 import { addCredentialFlags, assertFlagsApply } from '../security/credential-flags.js';
 import { addRoleCommands } from '../security/role-commands.js';
+import { addSecretCommands } from '../security/secret-commands.js';
 import { addUserCommands } from '../security/user-commands.js';
 import { addSnapshotCommands } from '../snapshot/snapshot-commands.js';
 import { addStatusCommand } from '../cluster/status-command.js';
@@ -84,6 +85,7 @@ export function makeProgram(stdout: StandardOutput): Command {
   addForceCommand(command, globals);
   command.commandsGroup('Security commands:');
   addCertCommands(command, globals);
+  addSecretCommands(command, wholeCluster);
   addAuthCommands(command, globals);
   addAppCommands(command, wholeCluster);
   addUserCommands(command, globals);

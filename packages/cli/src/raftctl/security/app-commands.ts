@@ -1,4 +1,4 @@
-import type { Client } from '@raftd/client';
+import type { AuthStatus, Client } from '@raftd/client';
 import { formatUrl, parseEndpoints, prefixOf, ROOTS } from '@raftd/client/internal';
 import { normalizeEndpoints } from '@raftd/node/internal/values';
 import { parseEndpoint } from '@raftd/protocol';
@@ -51,10 +51,8 @@ function printUrl(
   return withSession(globals, async ({ client, output }) => {
     const cluster = urlOf(globals);
     const addresses = given || (await addressesFor(client, cluster.addresses));
-    const { enabled, users, roles } = await client.auth.status();
-    const hasRole = users.some(({ name, roles }) => name === app && roles.includes(app));
-    const permissions = roles.find(({ name }) => name === app)?.permissions;
-    const exists = hasRole && permissions?.some((it) => it.prefix === `shards/${prefix}`) === true;
+    const auth = await client.auth.status();
+    const [{ enabled }, exists] = [auth, isApp(auth, app)];
     if (isNew && exists) refuse(`${app} exists; for another URL, run: raftctl app url ${app}`);
     if (!isNew && !exists) throw new ExitError(EXIT.notFound, `found no application '${app}'`);
     if (isNew && flags.adopt !== true) await refuseUsed(client, prefix);
@@ -71,6 +69,12 @@ function printUrl(
     if (!enabled) notice('warning: authentication is off, so any client can use these names');
     await output.value({ app, id, url }, url);
   });
+}
+
+export function isApp({ users, roles }: AuthStatus, app: string): boolean {
+  const hasRole = users.some(({ name, roles }) => name === app && roles.includes(app));
+  const permissions = roles.find(({ name }) => name === app)?.permissions;
+  return hasRole && permissions?.some((it) => it.prefix === `shards/${app}/`) === true;
 }
 
 const isLocal = (address: string): boolean => isLoopback(parseEndpoint(address)?.host ?? '');

@@ -10,6 +10,7 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   statSync,
   writeFileSync,
@@ -60,14 +61,36 @@ interface NewFile {
 export async function createSecret(file: string): Promise<string[]> {
   const path = intendedPath(file);
   if (['', '-'].includes(path)) throw usage('name a file for the secret, such as raftd.secret');
-  const ca = await createAuthority(Infinity);
-  const admin = await (await Authority.from(ca)).issue({ name: 'admin' }, Infinity);
-  const files = [
-    { path, text: admin.crt + admin.key + ca.crt + ca.key, mode: 0o600 },
-    { path: `${path}.crt`, text: ca.crt, mode: 0o644 },
-  ];
+  const files = secretFiles(path, await newSecret());
   assertReplaceable(files, dirname(path), 'choose another name');
   return write(files, dirname(path), 'FILE');
+}
+
+/** The text of a new secret. */
+export async function newSecret(): Promise<string> {
+  const ca = await createAuthority(Infinity);
+  const admin = await (await Authority.from(ca)).issue({ name: 'admin' }, Infinity);
+  return admin.crt + admin.key + ca.crt + ca.key;
+}
+
+/** Overwrites a secret and its `.crt` file. Returns their paths. */
+export function overwriteSecret(path: string, text: string): string[] {
+  const files = secretFiles(path, text);
+  assertReplaceable(files, dirname(path), undefined);
+  const targets = files.map((it) => ({
+    ...it,
+    path: existsSync(it.path) ? realpathSync(it.path) : it.path,
+  }));
+  // The secret comes last, so that the same step is repeated after an interruption.
+  write(targets.toReversed(), dirname(path), '--secret-file');
+  return files.map((it) => it.path);
+}
+
+function secretFiles(path: string, text: string): readonly NewFile[] {
+  return [
+    { path, text, mode: 0o600 },
+    { path: `${path}.crt`, text: parseClusterSecret(text).trusted, mode: 0o644 },
+  ];
 }
 
 /** Creates a CA and certificates for each node and the user `admin`. Returns the file paths. */

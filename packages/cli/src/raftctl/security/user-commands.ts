@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { appendList } from '../arguments/option-values.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 import { changeAuth } from './auth-commands.js';
+import { addRevokeAllCommand } from './revoke-all.js';
 
 const PASSWORD_FLAG = '--new-password-file';
 const PASSWORD_HELP = "file with the user's password, or '-' for stdin";
@@ -57,6 +58,7 @@ export function addUserCommands(program: Command, globals: () => GlobalOptions):
       return changeAuth(globals(), (auth) => auth.revokeRoles(user, roles), { user, roles }, line);
     });
   addSecretCommands(users, globals);
+  addRevokeAllCommand(users, globals);
 }
 
 function addSecretCommands(users: Command, globals: () => GlobalOptions): void {

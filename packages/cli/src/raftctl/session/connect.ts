@@ -7,7 +7,7 @@ import {
   type Settings,
   tlsFrom,
 } from '@raftd/client/internal';
-import { readPems } from '@raftd/transport';
+import { isUntrusted, readPems } from '@raftd/transport';
 
 import type { OutputFormat } from '../output/output.js';
 import { notice } from '../output/notice.js';
@@ -73,7 +73,7 @@ export async function connectTo(
     if (error instanceof RaftdError && error.code === 'UNAVAILABLE') {
       throw unreachable(error, globals);
     }
-    throw error;
+    throw error instanceof RaftdError ? withSecretAdvice(error, globals) : error;
   } finally {
     clearTimeout(probe);
     settled.abort();
@@ -83,6 +83,24 @@ export async function connectTo(
 /** The TLS options, if TLS is on. `addCredentialFlags` has copied the flags into the variables. */
 export function tlsOf({ endpoints, settings }: ConnectionOptions): ReturnType<typeof tlsFrom> {
   return tlsFrom(settings.environment) ?? (/wss:/i.test(endpoints) ? {} : undefined);
+}
+
+/** The path or text of the secret, if raftctl logs in with it. */
+export function secretOf(globals: ConnectionOptions): string | undefined {
+  const { environment } = globals.settings;
+  return environment['RAFTD_TLS_CERT'] ? undefined : tlsOf(globals)?.key?.toString();
+}
+
+/** With a secret, `--tls-ca` is not the cause of an untrusted certificate. */
+function withSecretAdvice(error: RaftdError, globals: ConnectionOptions): RaftdError {
+  const { code, attempts, details } = error;
+  if (code !== 'TLS_FAILED' || !isUntrusted(details['reason'])) return error;
+  const secret = secretOf(globals);
+  if (secret === undefined || secret !== tlsOf(globals)?.ca) return error;
+  const message =
+    'the nodes do not have the secret in --secret-file or RAFTD_SECRET_FILE: it was replaced, or ' +
+    "is another cluster's. Use a copy of the file that a node has as its --secret-file";
+  return new RaftdError(code, message, { attempts, details });
 }
 
 /** How raftctl reaches the cluster, as the parts of a URL. */
