@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { allocatePorts } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 import { requireProgram } from '../../src/index.js';
-import { docsPage, stepsOf } from '../../src/page.js';
+import { blocksOf, docsPage, stepsOf } from '../../src/page.js';
 import { COMMITS, LAST_RELEASE, type Release } from '../../src/releases.js';
 import { EVERYTHING, find, makeSite, ROOT } from './site.js';
 
@@ -68,11 +68,15 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
     for (const { command } of stepsOf(docsPage('operations/kubernetes', heading))) {
       if (/^(helm|raftctl cert|kubectl.* create) /.test(command)) await shell(command);
     }
-    expect((await get('statefulset')).spec.replicas).toBe(replicas);
+    const { spec } = await get('statefulset');
+    expect(spec.replicas).toBe(replicas);
+    expect(spec.template.spec.volumes[0].secret.secretName).toBe('raftd-secret');
     expect((await get('configmap')).data.RAFTD_BOOTSTRAP).toBe(
       heading === 'Install' ? '' : 'false',
     );
   }
+
+  await shell(blocksOf(docsPage('operations/kubernetes', 'Replace the secret'), 'sh')[0]);
 
   await shell('helm uninstall raftd -n raftd');
   await shell('kubectl label namespace raftd pod-security.kubernetes.io/enforce=restricted');
@@ -174,6 +178,8 @@ test('the last release upgrades unchanged, and its volumes can grow', SOAK, asyn
   await shell(`kubectl create namespace raftd; kubectl config set-context test --namespace raftd
     helm install raftd ./released -f values.yaml --set image.tag=a,storage.className=fast \\
       --set-json 'networkPolicy.from=[]'`);
+  await shell(blocksOf(docsPage('operations/kubernetes', 'With certificate files'), 'sh')[0]);
+  await shell('kubectl create secret generic raftd-secret --from-literal=raftd.secret=unused');
   const before = await installed();
   for (const flag of ['--reuse-values', '--reset-then-reuse-values']) {
     await shell(`helm upgrade raftd ./raftd ${flag}`);

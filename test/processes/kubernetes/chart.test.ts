@@ -9,9 +9,9 @@ import { Service } from 'kubernetes-models/v1/Service';
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { requireProgram } from '../../src/index.js';
-import { docsPage, stepsOf } from '../../src/page.js';
+import { blocksOf, docsPage } from '../../src/page.js';
 import { COMMITS, LAST_RELEASE } from '../../src/releases.js';
-import { containerOf, EVERYTHING, find, makeSite, read, ROOT } from './site.js';
+import { containerOf, EVERYTHING, find, makeSite, read, ROOT, WITH_SECRET } from './site.js';
 
 const DEPLOY = join(ROOT, 'packages/cli/deploy');
 const podOf = (resources) => find(resources, 'StatefulSet').spec.template.spec;
@@ -35,7 +35,7 @@ test('the chart passes helm lint, and its resources match the API schemas', asyn
   const { run, render } = makeSite(context);
   const models = { ConfigMap, NetworkPolicy, PodDisruptionBudget, Service, StatefulSet };
   const shared = ['--set=backup.enabled=true,backup.existingClaim=nfs,spread.zones=none'];
-  for (const values of [shared, EVERYTHING]) {
+  for (const values of [[...shared, WITH_SECRET], EVERYTHING]) {
     await run(['helm', 'lint', '--strict', './raftd', ...values]);
     const resources = await render(...values);
     for (const it of resources) if (it.kind in models) new models[it.kind](it).validate();
@@ -61,6 +61,10 @@ test('unknown values and other sizes are refused', async (context) => {
     ['probes.startup.periodSeconds=0', 'periodSeconds'],
     ['storage.size=10GB', 'size'],
     ['enabled=false', 'condition: raftd.enabled'],
+    ['secretName=a,tls.certManager.enabled=true', 'either secretName'],
+    ['secretName=a,auth.admin=root', 'auth.admin'],
+    ['secretName=a,extraArgs={--http-hosts=a}', 'use extraHosts'],
+    ['extraHosts={a}', 'extraHosts'],
     ['fullnameOverride=Locks', 'DNS label.*fullnameOverride'],
     [`fullnameOverride=${'a'.repeat(53)}`, '52 characters'],
   ]) {
@@ -118,13 +122,31 @@ test("the guide's network policy admits the namespace beside Prometheus", async 
 
 test('certificates have every name of the client Service', async (context) => {
   const { cwd, run, render } = makeSite(context);
-  await run(['bash', '-ec', stepsOf(docsPage('operations/kubernetes', 'Install'))[0].command]);
+  const [commands] = blocksOf(docsPage('operations/kubernetes', 'With certificate files'), 'sh');
+  await run(['bash', '-ec', commands.slice(0, commands.indexOf('kubectl'))]);
   const certificate = new X509Certificate(read(cwd, 'tls/raftd-0.crt'));
   const { dnsNames } = find(await render(...EVERYTHING), 'Certificate', 'raftd-0').spec;
   for (const domain of ['', '.raftd', '.raftd.svc', '.raftd.svc.cluster.local']) {
     expect.soft(certificate.checkHost(`raftd-client${domain}`), domain).toBeDefined();
     expect.soft(dnsNames).toContain(`raftd-client${domain}`);
   }
+});
+
+test('with the secret, only its group reads it, and Prometheus has a token', async (context) => {
+  const values = '--set=monitoring.serviceMonitor=true,extraHosts={raftd.example.com}';
+  const resources = await makeSite(context).render(WITH_SECRET, values);
+  const { volumes, securityContext } = podOf(resources);
+  expect([volumes[0].secret.defaultMode, securityContext.fsGroup]).toEqual([0o440, 1000]);
+  const [{ tlsConfig, authorization }] = find(resources, 'ServiceMonitor').spec.endpoints;
+  expect(authorization.credentials).toEqual({ name: 'raftd-prometheus', key: 'prometheus.token' });
+  expect(Object.keys(tlsConfig)).toEqual(['serverName', 'ca']);
+  expect(containerOf(resources, 'raftd-1').variables.RAFTD_HTTP_HOSTS.split(',')).toEqual(
+    expect.arrayContaining([
+      tlsConfig.serverName,
+      'raftd-1.raftd.raftd.svc.cluster.local',
+      'raftd.example.com',
+    ]),
+  );
 });
 
 test('featureLevel and an IPv6 address reach the node, and restart the pods', async (context) => {

@@ -66,10 +66,12 @@ test('real nodes follow docs/operations/kubernetes.md', {
   writeFileSync(values, read(values).replace('image:', 'image:\n  tag: previous'));
   await follow('Install');
   expect(pods.starts).toBe(3);
-  const file = (name: string) => read(join(site.cwd, 'tls', name));
-  const tls = { ca: file('ca.crt'), cert: file('admin.crt'), key: file('admin.key') };
-  const anonymous = await httpGet(`https://${pods.addresses[1]}/metrics`, { ca: tls.ca });
-  expect(anonymous.status).toBe(401);
+  const secret = join(site.cwd, 'raftd.secret');
+  const tls = { ca: secret, cert: secret, key: secret };
+  for (const domain of ['', '.raftd', '.raftd.svc', '.raftd.svc.cluster.local']) {
+    const options = { ca: read(`${secret}.crt`), servername: `raftd-client${domain}` };
+    expect((await httpGet(`https://${pods.addresses[1]}/metrics`, options)).status).toBe(401);
+  }
   await follow('Connect');
   await execute('raftctl auth disable');
   await expect.poll(() => execute('raftctl auth status')).toContain('authentication is on');
@@ -101,13 +103,12 @@ test('real nodes follow docs/operations/kubernetes.md', {
     expect(pods.starts, heading).toBe(starts);
     await Promise.race([writing, expect.poll(() => writes, SOON).toBeGreaterThan(before)]);
   }
-  const [{ command: renew }] = stepsOf(
-    docsPage('operations/certificates', 'Renew all certificates'),
-  );
-  const [secrets] = blocksOf(docsPage('operations/kubernetes', 'Renew certificates'), 'sh');
-  await site.run(['bash', '-ec', renew.replace('n1 n2 n3', 'raftd-{0..4}')]);
-  await execute(secrets.slice(0, secrets.indexOf('\\')));
-  for (const pod of THREE) await expect.poll(() => pods.logOf(pod), SOON).toContain('tls_reloaded');
+  const [install] = blocksOf(docsPage('operations/kubernetes', 'Replace the secret'), 'sh');
+  for (let stage = 1; stage <= 3; stage += 1) {
+    await execute('raftctl secret replace');
+    await execute(install.slice(0, install.indexOf('\\')));
+  }
+  await expect.poll(() => execute('raftctl secret status'), SOON).toContain('next: nothing');
   isDone = true;
   await writing;
   expect(grant.signal.aborted).toBe(false);

@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -7,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, onTestFinished } from 'vitest';
 import { httpGet } from '../../src/http-get.js';
 import { PATIENT } from '../../src/index.js';
-import { containerOf, find, type makeSite, read } from './site.js';
+import { containerOf, find, type makeSite, read, WITH_SECRET } from './site.js';
 
 const SOON = { timeout: 60_000 };
 
@@ -52,7 +51,8 @@ export class Pods {
     const given = args.filter((arg) => !isReused(arg));
     this.#values = args.some(isReused) ? [...this.#values, ...given] : given;
     const phase = { install: [], upgrade: ['--is-upgrade'] }[verb];
-    this.#resources = await this.#site.render(...phase, ...this.#values);
+    // `helm template` cannot look the Secret up. api-server.test.ts covers that.
+    this.#resources = await this.#site.render(...phase, WITH_SECRET, ...this.#values);
     const surplus = [...this.#running.keys()].filter((pod) => !this.#names.includes(pod));
     for (const pod of surplus) await this.#stop(pod);
     this.#startMissing();
@@ -121,7 +121,7 @@ export class Pods {
   }
 
   #start(pod: string): void {
-    const { template, volumeClaimTemplates, serviceName } = this.#set;
+    const { template, volumeClaimTemplates } = this.#set;
     rmSync(join(this.#site.cwd, pod), { recursive: true, force: true });
     for (const { name, mountPath } of template.spec.containers[0].volumeMounts) {
       const isClaim = volumeClaimTemplates.some(({ metadata }) => metadata.name === name);
@@ -133,10 +133,6 @@ export class Pods {
     }
     const container = JSON.stringify(containerOf(this.#resources, pod));
     const { args, variables } = JSON.parse(this.#local(pod, container));
-    const certificate = new X509Certificate(read(variables.RAFTD_TLS_CERT));
-    for (const host of [`${pod}.${serviceName}.raftd.svc`, 'raftd-client.raftd.svc']) {
-      expect(certificate.checkHost(host)).toBe(host);
-    }
     const env = { ...this.#site.env, ...variables };
     const child = spawn('raftd', [...args, ...PATIENT], {
       env,
@@ -172,7 +168,7 @@ export class Pods {
   async #probe(pod: string, probe: string): Promise<void> {
     const { scheme, path } = this.#set.template.spec.containers[0][probe].httpGet;
     const url = this.#local(pod, `${scheme.toLowerCase()}://0.0.0.0:7400${path}`);
-    const ca = read(this.#site.cwd, 'tls/ca.crt');
+    const ca = read(this.#site.cwd, 'raftd.secret.crt');
     const passes = async () => {
       const { status } = await httpGet(url, { ca }).catch(() => ({}));
       return status === 200 || `${pod} failed its ${probe}: ${this.logOf(pod).slice(-3_000)}`;

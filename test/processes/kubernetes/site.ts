@@ -23,6 +23,8 @@ export const EVERYTHING = [
   '--set=tolerations[0].operator=Exists,extraArgs={--election-timeout=1s}',
 ];
 
+export const WITH_SECRET = '--set=secretName=raftd-secret';
+
 /** A directory with the packaged chart and the page's values file, as the page describes. */
 export function makeSite(context: TestContext) {
   requireProgram(context, 'helm');

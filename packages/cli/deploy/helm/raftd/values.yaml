@@ -8,7 +8,7 @@ fullnameOverride: ""
 replicas: 3
 
 # Whether pods that all have empty volumes form a new cluster. With `auto`, they do so only if their
-# CA is less than a day old and they find no backups, and never after the next `helm upgrade`.
+# secret or CA is less than a day old and they find no backups, and never after the next `helm upgrade`.
 bootstrap: auto
 
 image:
@@ -18,6 +18,13 @@ image:
   tag: ""
   pullSecrets: []
 
+# A Secret with the file raftd.secret from `raftctl cert secret`. Default: NAME-secret, if that
+# exists and the release has no certificate files. `helm template` cannot see that, so set it there.
+secretName: ""
+# With the secret, further names at which clients reach the nodes, such as a load balancer's.
+extraHosts: []
+
+# Certificate files, in place of the secret.
 tls:
   # A Secret with ca.crt, and POD.crt and POD.key for each pod. Default: NAME-tls.
   secretName: ""
@@ -29,7 +36,7 @@ tls:
     issuerRef: {}
 
 auth:
-  # The first administrator, who logs in with a certificate of this name.
+  # With certificate files: the first administrator, who logs in with a certificate of this name.
   admin: admin
 
 storage:
@@ -38,6 +45,7 @@ storage:
   className: ""
 
 backup:
+  # Saves the backups on another volume. Otherwise each pod keeps five beside its data.
   enabled: false
   interval: 1h
   keep: 24
@@ -97,5 +105,6 @@ monitoring:
   alerts: false
   # Labels by which your Prometheus selects the two resources.
   labels: {}
-  # A Secret with ca.crt, tls.crt and tls.key for the user prometheus. Default: NAME-prometheus.
+  # A Secret with raftd.secret.crt and prometheus.token. With certificate files, it has ca.crt, and
+  # tls.crt and tls.key for the user prometheus. Default: NAME-prometheus.
   secretName: ""

@@ -45,6 +45,29 @@ labels:
 {{ include "raftd.name" . }}-client.{{ .Release.Namespace }}.svc
 {{- end }}
 
+{{/* The Secret with raftd.secret. Empty for a release with certificate files. */}}
+{{- define "raftd.secretName" -}}
+{{- $name := include "raftd.name" . }}
+{{- $hasFiles := or .Values.tls.certManager.enabled .Values.tls.secretName }}
+{{- if and .Values.secretName $hasFiles }}
+{{- fail "use either secretName, or certificate files with tls.secretName or tls.certManager" }}
+{{- else if .Values.secretName }}
+{{- .Values.secretName }}
+{{- else if or $hasFiles (lookup "v1" "Secret" .Release.Namespace (printf "%s-tls" $name)) }}
+{{- else if lookup "v1" "Secret" .Release.Namespace (printf "%s-secret" $name) }}
+{{- $name }}-secret
+{{- end }}
+{{- end }}
+
+{{/* The further names for the certificate that a pod issues with the secret. */}}
+{{- define "raftd.hosts" -}}
+{{- $client := printf "%s-client" (include "raftd.name" .) }}
+{{- $full := include "raftd.clientHost" . }}
+{{- $pod := printf "$(RAFTD_ID).%s.cluster.local" (include "raftd.domain" .) }}
+{{- $own := list $client (printf "%s.%s" $client .Release.Namespace) $full (printf "%s.cluster.local" $full) $pod }}
+{{- join "," (concat $own (.Values.extraHosts | default list)) }}
+{{- end }}
+
 {{- define "raftd.prometheusSecret" -}}
 {{ .Values.monitoring.secretName | default (printf "%s-prometheus" (include "raftd.name" .)) }}
 {{- end }}

@@ -20,11 +20,18 @@ spec:
       interval: 15s
       tlsConfig:
         serverName: {{ include "raftd.clientHost" . }}
+        {{- if include "raftd.secretName" . }}
+        ca:
+          secret: { name: {{ $secret }}, key: raftd.secret.crt }
+      authorization:
+        credentials: { name: {{ $secret }}, key: prometheus.token }
+        {{- else }}
         ca:
           secret: { name: {{ $secret }}, key: ca.crt }
         cert:
           secret: { name: {{ $secret }}, key: tls.crt }
         keySecret: { name: {{ $secret }}, key: tls.key }
+        {{- end }}
       relabelings:
         # The alerts expect one job per cluster, with a name that starts with raftd.
         - targetLabel: job

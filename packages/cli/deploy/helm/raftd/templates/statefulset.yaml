@@ -1,5 +1,15 @@
 {{- $name := include "raftd.name" . }}
 {{- $backup := .Values.backup -}}
+{{- $secret := include "raftd.secretName" . -}}
+{{- if and $secret (ne .Values.auth.admin "admin") -}}
+{{- fail "auth.admin is only for certificate files: the secret logs in as admin" -}}
+{{- end -}}
+{{- if and $secret (regexMatch "(^| )--http-hosts[= ]" (join " " .Values.extraArgs)) -}}
+{{- fail "--http-hosts in extraArgs would drop the names of the Services: use extraHosts" -}}
+{{- end -}}
+{{- if and .Values.extraHosts (not $secret) -}}
+{{- fail "extraHosts has no effect with certificate files: set secretName, or put the names into the certificates" -}}
+{{- end -}}
 {{- if eq (toString .Values.enabled) "false" -}}
 {{- fail (printf "enabled=false needs `condition: %s.enabled` in the parent's Chart.yaml" .Chart.Name) -}}
 {{- end -}}
@@ -105,9 +115,14 @@ spec:
               valueFrom:
                 fieldRef: { fieldPath: metadata.name }
             - { name: RAFTD_DATA_DIR, value: /var/lib/raftd/data }
+            {{- if $secret }}
+            - { name: RAFTD_SECRET_FILE, value: /etc/raftd/tls/raftd.secret }
+            - { name: RAFTD_HTTP_HOSTS, value: {{ include "raftd.hosts" . | quote }} }
+            {{- else }}
             - { name: RAFTD_TLS_CA, value: /etc/raftd/tls/ca.crt }
             - { name: RAFTD_TLS_CERT, value: /etc/raftd/tls/$(RAFTD_ID).crt }
             - { name: RAFTD_TLS_KEY, value: /etc/raftd/tls/$(RAFTD_ID).key }
+            {{- end }}
             {{- with .Values.featureLevel }}
             - { name: RAFTD_FEATURE_LEVEL, value: {{ quote . }} }
             {{- end }}
@@ -153,6 +168,9 @@ spec:
                     - { key: tls.crt, path: {{ $name }}-{{ . }}.crt }
                     - { key: tls.key, path: {{ $name }}-{{ . }}.key }
               {{- end }}
+          {{- else if $secret }}
+          # 288 is the mode 440. The pod reads the file through its fsGroup.
+          secret: { secretName: {{ quote $secret }}, defaultMode: 288 }
           {{- else }}
           secret: { secretName: {{ .Values.tls.secretName | default (printf "%s-tls" $name) }} }
           {{- end }}
