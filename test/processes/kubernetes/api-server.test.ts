@@ -68,6 +68,9 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
     for (const { command } of stepsOf(docsPage('operations/kubernetes', heading))) {
       if (/^(helm|raftctl cert|kubectl.* create) /.test(command)) await shell(command);
     }
+    // As for an Ingress. It has no certificates of nodes.
+    if (heading === 'Install')
+      await shell('kubectl -n raftd create secret generic raftd-tls --from-literal=tls.crt=other');
     const { spec } = await get('statefulset');
     expect(spec.replicas).toBe(replicas);
     expect(spec.template.spec.volumes[0].secret.secretName).toBe('raftd-secret');

@@ -10,7 +10,7 @@ import { validate } from 'dockerfile-utils';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { requireProgram } from '../../src/index.js';
-import { blocksOf, docsPage, stepsOf } from '../../src/page.js';
+import { blocksOf, docsPage } from '../../src/page.js';
 import { Docker, DOCKERFILE, ENTRYPOINT, IMAGE_ENV } from './docker.js';
 import { all, DEPLOY, execute, hosts, read } from './hosts.js';
 
@@ -95,18 +95,13 @@ test('a worker keeps its grant through an upgrade, a new secret and a lost volum
   await expect.poll(() => readdirSync(docker.path('./backups')).join()).toContain('-n3.backup');
 
   const old = read(site.cwd, 'raftd.secret');
-  const page = docsPage('operations/certificates', 'Replace the secret');
-  for (const [at, block] of page.match(/^```console.*?^```/gms).entries()) {
-    await docker.shell(
-      stepsOf(block)
-        .map(({ command }) => `${command}\n`)
-        .join(''),
-    );
+  for (let stage = 1; stage <= 3; stage += 1) {
+    await docker.shell('raftctl secret replace');
+    await follow('Replace the secret');
+    if (stage > 1) continue;
     // The stand-in for Docker copies a mounted file, so it must pass on a change in place.
-    if (at === 0) {
-      const url = await docker.shell(/`(raftctl app url .*?)`/.exec(page)[1]);
-      writeFileSync(site.local(3, '/etc/raftd/billing.url'), url);
-    } else await follow('Replace the secret');
+    const url = await docker.shell('raftctl app url billing');
+    writeFileSync(site.local(3, '/etc/raftd/billing.url'), url);
   }
   for (const at of NODES.keys()) {
     const inUse = read(site.local(at, '/etc/raftd/raftd.secret'));

@@ -35,8 +35,8 @@ async function issue(user: string) {
 }
 
 const login = (cluster, tls) =>
-  connect(addressesOf(cluster), { ...SLOW, tls }).then(
-    (client) => client.put('key', '').then(() => client.close()),
+  connect(addressesOf(cluster), { ...SLOW, tls }).then((client) =>
+    client.put('key', '').then(() => client.close()),
   );
 
 /** Opens a connection that sends nothing, through the node `from` to the node `target`. */
@@ -61,7 +61,9 @@ test("a removed user's certificate stays revoked, and a new one works at once", 
   const add = () => admin.auth.addUser({ name: 'billing', roles: ['admin'] });
   const idleConnections = async (tls) => {
     await using client = await connectSource(addressesOf(cluster), { ...SLOW, tls });
-    return await Promise.all(cluster.ids.map((id) => idleConnection(client, cluster.address('n1'), id)));
+    return await Promise.all(
+      cluster.ids.map((id) => idleConnection(client, cluster.address('n1'), id)),
+    );
   };
   const statusOverHttp = async ({ ca, cert, key }) => {
     const files = { ca: read(ca), cert: read(cert), key: read(key) };
@@ -125,15 +127,21 @@ test('"user revoke-all" ends every token and password that is not kept', async (
       environment: { RAFTD_ENDPOINTS: endpoints, RAFTD_SECRET_FILE: SECRET, ...added },
     });
   await admin.auth.addUser({ name: 'thief', roles: ['admin'], password: 'password' });
-  const [own, stolen] = [await admin.auth.createToken('admin'), await admin.auth.createToken('admin')];
+  const [own, stolen] = [
+    await admin.auth.createToken('admin'),
+    await admin.auth.createToken('admin'),
+  ];
   const file = join(scratch, 'own.token');
   writeFileSync(file, own.token);
+  await admin.auth.addUser({ name: 'worker' });
+  const worker = await admin.auth.createToken('worker');
   const before = await admin.auth.status();
   for (const [args, added, says] of [
     [['--keep', file], {}, 'add --yes'],
     [['--yes', '--keep', CA], {}, 'has no API token'],
     [['--yes', '--keep', '0'.repeat(32)], {}, 'found no token'],
     [['--yes', '--keep', file], { RAFTD_API_TOKEN: stolen.token }, 'your own login'],
+    [['--yes', '--keep', worker.id], { RAFTD_API_TOKEN: worker.token }, 'admin permission'],
   ])
     expect((await revokeAll(args, added)).stderr).toContain(says);
   expect(await admin.auth.status()).toEqual(before);
@@ -144,6 +152,7 @@ test('"user revoke-all" ends every token and password that is not kept', async (
     [
       { name: 'admin', tokens: [own.id] },
       { name: 'thief', hasPassword: false },
+      { name: 'worker', tokens: [] },
     ],
   ]);
 });

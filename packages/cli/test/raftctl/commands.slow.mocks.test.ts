@@ -35,6 +35,7 @@ const fake = vi.hoisted(() => {
 vi.mock('../../src/raftctl/session/connect.js', () => ({
   connectTo: vi.fn(async () => fake.client),
   urlOf: () => ({ addresses: [] }),
+  secretOf: fake.method('secretOf'),
 }));
 vi.mock('node:os', { spy: true });
 // A mock of a wrong path is ignored, and the examples would then connect to their addresses.
@@ -51,7 +52,7 @@ vi.mock('../../src/raftctl/security/cert-files.js', () => ({
 }));
 vi.mock('../../../client/src/security/environment.js', async (original) => ({
   ...(await original()),
-  readSecretFile: () => 'secret',
+  readSecretFile: () => `raftd_${'0'.repeat(32)}_secret`,
 }));
 vi.mock('../../src/raftctl/keys/txn-document.js', () => ({
   readTxn: () => ({ txn: {}, guards: [{ election: 'file', token: 1n }] }),

@@ -4,7 +4,13 @@ import 'reflect-metadata';
 import { createPrivateKey, KeyObject, randomBytes, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
 import * as x509 from '@peculiar/x509';
-import { BACKDATED_MS, CA_NAME, loadCertificates, NODE_UNIT, serialNumberAt } from '@raftd/transport';
+import {
+  BACKDATED_MS,
+  CA_NAME,
+  loadCertificates,
+  NODE_UNIT,
+  serialNumberAt,
+} from '@raftd/transport';
 
 /** A certificate and its private key, in PEM format. */
 export interface KeyPair {

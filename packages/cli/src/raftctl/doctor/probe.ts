@@ -5,7 +5,13 @@ import type { TLSSocket } from 'node:tls';
 import type { ClusterStatus, ConnectOptions } from '@raftd/client';
 import { authFrom, isInsecure, plainTextProblem } from '@raftd/client/internal';
 import type { StatusDocument } from '@raftd/monitor';
-import { type LoadedCertificates, loadCertificates, peerCertificate, readPems, TlsDialer } from '@raftd/transport';
+import {
+  type LoadedCertificates,
+  loadCertificates,
+  peerCertificate,
+  readPems,
+  TlsDialer,
+} from '@raftd/transport';
 
 import { type ConnectionOptions, tlsOf } from '../session/connect.js';
 import type { Probe, ProbedNode } from './checks.js';

@@ -12,6 +12,7 @@ import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
+import { notice } from '../output/notice.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 
 /** How often the credentials are listed, while someone keeps creating more. */
@@ -47,13 +48,18 @@ function idIn(text: string): string | undefined {
   return /raftd_([0-9a-f]{32})_/.exec(text)?.[1];
 }
 
-function revokeAll(globals: GlobalOptions, kept: readonly string[], isSure: boolean): Promise<void> {
+function revokeAll(
+  globals: GlobalOptions,
+  kept: readonly string[],
+  isSure: boolean,
+): Promise<void> {
   const own = authFrom(globals.settings.environment);
   if (own !== undefined && !('token' in own && kept.includes(idIn(own.token) ?? ''))) {
     const remedy = 'log in with the secret, a certificate, or a token that is in --keep';
     throw new ExitError(EXIT.usage, `that would revoke your own login; ${remedy}`);
   }
   return withSession(globals, async ({ client, output }) => {
+    await assertAdmin(client);
     const others = async (): Promise<Credential[]> => {
       const all = await credentialsOf(client);
       const unknown = kept.find((id) => !all.some((it) => it.id === id));
@@ -81,6 +87,15 @@ function revokeAll(globals: GlobalOptions, kept: readonly string[], isSure: bool
       : 'revoked nothing; to revoke these, add --yes';
     throw new ExitError(EXIT.refused, message);
   });
+}
+
+/** Any other user sees only its own credentials, and so would find nothing to revoke. */
+async function assertAdmin(client: Client): Promise<void> {
+  const { enabled, roles } = await client.auth.status();
+  const isAdmin = roles.some((role) => role.permissions.some(({ access }) => access === 'admin'));
+  if (!isAdmin) throw new ExitError(EXIT.notPermitted, 'that needs the admin permission');
+  if (!enabled)
+    notice('warning: authentication is off, so anyone has access; run: raftctl auth enable');
 }
 
 /** `client.auth` neither shows nor removes passwords. */

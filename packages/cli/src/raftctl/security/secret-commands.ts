@@ -89,7 +89,10 @@ function replace(globals: GlobalOptions, isForced: boolean): Promise<void> {
 function ownSecret(globals: GlobalOptions): { name: string; text: string; isFile: boolean } {
   const source = secretOf(globals);
   if (source === undefined)
-    throw new ExitError(EXIT.usage, "give the cluster's secret, as --secret-file or RAFTD_SECRET_FILE");
+    throw new ExitError(
+      EXIT.usage,
+      "give the cluster's secret, as --secret-file or RAFTD_SECRET_FILE",
+    );
   const isFile = !source.includes('-----BEGIN ');
   return { name: isFile ? source : 'raftd.secret', text: readClusterSecret(source), isFile };
 }

@@ -53,7 +53,9 @@ labels:
 {{- fail "use either secretName, or certificate files with tls.secretName or tls.certManager" }}
 {{- else if .Values.secretName }}
 {{- .Values.secretName }}
-{{- else if or $hasFiles (lookup "v1" "Secret" .Release.Namespace (printf "%s-tls" $name)) }}
+{{- else if $hasFiles }}
+{{- /* An Ingress may have a Secret of that name too. */}}
+{{- else if dig "data" (printf "%s-0.crt" $name) "" (lookup "v1" "Secret" .Release.Namespace (printf "%s-tls" $name)) }}
 {{- else if lookup "v1" "Secret" .Release.Namespace (printf "%s-secret" $name) }}
 {{- $name }}-secret
 {{- end }}
