@@ -77,7 +77,7 @@ test("a removed user's certificate stays revoked, and a new one works at once", 
   await idleConnections(fresh);
   const check = async () => {
     await login(cluster, fresh);
-    await expect(login(cluster, old)).rejects.toThrow(/billing was removed at .*issue one/);
+    await expect(login(cluster, old)).rejects.toThrow(/billing was removed; issue a new one/);
     expect([await statusOverHttp(fresh), await statusOverHttp(old)]).toEqual([200, 401]);
   };
   await check();

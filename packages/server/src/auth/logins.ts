@@ -120,16 +120,12 @@ export class Logins {
     if (!auth.users.has(user))
       return refused(`the certificate names ${user}, who is not a user of this cluster`);
     if (!auth.isRemoved(principal, remote?.issuedMs)) return { principal };
-    const [issued, removed] = [remote?.issuedMs, auth.removedAtMs(user)].map(dateOf);
+    const earlyMs = (auth.removedAtMs(user) ?? 0) - (remote?.issuedMs ?? 0);
     return refused(
-      `the certificate is dated ${issued}, and a user ${user} was removed at ${removed}; ` +
-        'issue one with a later date',
+      `the certificate is dated ${Math.ceil(earlyMs / 1_000)} s before a user ${user} was ` +
+        'removed; issue a new one, and check the clocks if it is new',
     );
   }
-}
-
-function dateOf(ms = 0): string {
-  return new Date(ms).toISOString();
 }
 
 function refused(message: string): ErrorBody {

@@ -4,6 +4,7 @@
 
 import { createPrivateKey, type X509Certificate } from 'node:crypto';
 import { statSync } from 'node:fs';
+import { platform } from 'node:os';
 import { CertificateError, loadCertificates, privateKeysIn, readPems } from './certificates.js';
 
 const NOT_A_SECRET = 'is not a file from "raftctl cert secret"';
@@ -42,7 +43,7 @@ export function caIdOf({ fingerprint256 }: X509Certificate): string {
 export function isReadableByAll(source: string): boolean {
   try {
     // Windows has no such mode.
-    return process.platform !== 'win32' && (statSync(source).mode & 0o004) !== 0;
+    return platform() !== 'win32' && (statSync(source).mode & 0o004) !== 0;
   } catch {
     return false;
   }

@@ -4,7 +4,7 @@ import { isReadableByAll, parseClusterSecret, readClusterSecret } from '@raftd/t
 import type { Finding, ProbedNode } from './checks.js';
 
 const IF_READ = 'If others may have read it, see "A stolen secret" in docs/operations/security.md.';
-const MAKE_PRIVATE = `Run chmod o-r on the file, whose owner must be the user who needs it. ${IF_READ}`;
+const MAKE_PRIVATE = `Give the file to the user who needs it, and run chmod o-r. ${IF_READ}`;
 const USE_CRT = `Give workers only the file that ends in .crt, or an application's URL. ${IF_READ}`;
 const FINISH = 'Run raftctl secret status, and take the step that it shows.';
 

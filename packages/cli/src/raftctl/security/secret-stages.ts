@@ -1,5 +1,5 @@
-// A secret is replaced in three stages, so that nodes with the files of two successive stages always
-// accept each other. The file itself shows its stage:
+// A secret is replaced in three stages, so that nodes with the files of two successive stages
+// always accept each other. The file itself shows its stage:
 //
 // - `single`: one secret.
 // - `trusted`: the old secret, `NEXT` and the new secret.
