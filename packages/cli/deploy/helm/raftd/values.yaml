@@ -68,7 +68,8 @@ probes:
   # Default: timeoutSeconds 5.
   liveness: {}
   # Default: initialDelaySeconds 35 and periodSeconds 2. Keep the delay above the time for which
-  # your DNS caches answers, or a rollout can interrupt writes.
+  # your DNS caches answers, or a rollout can interrupt writes. After a restart of all pods, the
+  # Service NAME-client leads to no pod for that long.
   readiness: {}
 
 # Holds the cluster at this feature level, so that an upgrade can be rolled back. 0 is the newest.
@@ -78,7 +79,7 @@ featureLevel: 0
 extraArgs: []
 
 # How strictly pods are spread: required, preferred or none. With `required`, hosts or zones that
-# lack the topology label get no pods.
+# lack the topology label get no pods. Only a cluster in three zones survives the loss of any one.
 spread:
   hosts: required
   zones: preferred
