@@ -17,10 +17,10 @@ const RESTART_MAX_MS = 180_000;
 /** The number of keys that one transaction creates. go/fill.go uses the same number. */
 const KEYS_PER_TRANSACTION = 40;
 /**
- * The most puts that a raftd node replays at the restart. It is too few to make a node with a large
- * state take its next snapshot.
+ * The puts that a raftd node replays at the restart, for each key. With a few more, it would take a
+ * snapshot as soon as the load ends.
  */
-const REPLAYED_PUTS_MAX = 500_000;
+const REPLAYED_PUTS_PER_KEY = 0.065;
 /**
  * The most puts that overwrite keys in etcd and ZooKeeper. It is enough to cause a snapshot, which
  * they take after at most 100,000 entries.
@@ -76,7 +76,7 @@ async function fillRaftd(cluster: Cluster, keys: number): Promise<void> {
       commit: Math.max(...nodes.map((node) => node.commitIndex)),
     };
   };
-  const entries = Math.min(Math.ceil(keys / 2), REPLAYED_PUTS_MAX);
+  const entries = Math.ceil(keys * REPLAYED_PUTS_PER_KEY);
   const filled = await position();
   for (let at = filled, turn = 0; ; at = await position()) {
     const left = at.snapshot < filled.commit ? Infinity : at.snapshot + entries - at.commit;

@@ -131,8 +131,8 @@ export interface ServerLimits {
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
   /**
-   * Takes a snapshot early if the log has reached this size and is over eight times the state's
-   * size.
+   * The least log size for a snapshot below the threshold, which a node takes if its state is small
+   * or it is not busy.
    */
   readonly earlySnapshotLogBytes?: number | undefined;
   /** While the leader cannot commit, proposals of this age fail with OUTCOME_UNKNOWN. */

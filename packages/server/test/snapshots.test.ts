@@ -85,6 +85,46 @@ describe('a snapshot', () => {
     expect(snapshotIndexes()[0] !== 0).toBe(isEarly);
   });
 
+  test.each([
+    { load: 'an idle node', phases: [[5_000, 10_000]], atSeconds: [] },
+    { load: 'a busy node', phases: [[5e6, 40]], atSeconds: [] },
+    { load: 'a light load', phases: [[40_000, 2_000]], atSeconds: [750, 1_500] },
+    {
+      load: 'a pause after a burst',
+      phases: [
+        [5e6, 7],
+        [0, 9],
+      ],
+      atSeconds: [8],
+    },
+    {
+      load: 'a pause after a short burst',
+      phases: [
+        [5e6, 5],
+        [0, 9],
+      ],
+      atSeconds: [],
+    },
+  ])('of 240 MB is taken early at $atSeconds s by $load', ({ phases, atSeconds }) => {
+    const taken = [];
+    let second = 0;
+    const snapshotPoint = () => {
+      taken.push(second);
+      replica.appliedLogBytes = 0;
+    };
+    const replica = { appliedLogBytes: 0, limitLog() {}, snapshotPoint };
+    const limits = { ...DEFAULT_SERVER_LIMITS, earlySnapshotLogBytes: 8e6 };
+    const maker = new SnapshotMaker({ machine: { sizeBytes: 240e6 } }, limits, replica, undefined);
+    maker.observe(0);
+    for (const [bytesPerSecond, seconds] of phases) {
+      for (let left = seconds; left > 0; left -= 1) {
+        replica.appliedLogBytes += bytesPerSecond;
+        maker.observe(1_000 * (second += 1));
+      }
+    }
+    expect(taken).toEqual(atSeconds);
+  });
+
   test('waits until the log is as large as the state or reaches the upper bound', () => {
     for (const { machine } of cluster.nodes.values()) machine.size = 46_000;
     write(35);

@@ -4,6 +4,7 @@ import type { NodeHistory } from '../history/node-history.js';
 import type { ServerLimits } from '../options.js';
 import type { Clock, Logger, Ports, StateMachine, Storage, Timers } from '../ports.js';
 import { freezeState } from './frozen-state.js';
+import { LogPace } from './log-pace.js';
 import type { SnapshotWriter, StateSnapshot } from './snapshot-ports.js';
 
 /** The part of `Replica` that `SnapshotMaker` uses to measure and compact the log. */
@@ -32,9 +33,12 @@ const TRANSFER_FACTOR = 1.5;
 
 /**
  * Below the normal threshold, a snapshot is taken only if the log is this many times the size of
- * the state.
+ * the state, or if the node is not busy and the state is at most this many times the log.
  */
 const EARLY_FACTOR = 8;
+
+/** A node is not busy if, at its present pace, early snapshots would be at least this far apart. */
+const CALM_MS = 600_000;
 
 /** The delay before retrying a failed snapshot. */
 const RETRY_MS = 10_000;
@@ -88,6 +92,7 @@ export class SnapshotMaker {
   /** Called when a snapshot fails while the log is near its size limit. */
   readonly #onFailing: () => void;
   readonly #budget: TurnBudget;
+  readonly #pace = new LogPace();
   #pending: PendingSnapshot | undefined;
   #retryAtMs = 0;
   /** Whether the latest snapshot is unreadable and must be replaced. */
@@ -126,16 +131,23 @@ export class SnapshotMaker {
   /** Updates the log size limit and starts a snapshot if one is due. Called on every tick. */
   observe(nowMs: number): void {
     this.#replica.limitLog(this.logCapBytes);
+    const { appliedLogBytes } = this.#replica;
+    this.#pace.observe(nowMs, appliedLogBytes);
     if (this.#pending !== undefined || nowMs < this.#retryAtMs) return;
     // A snapshot would only delay the end of the replay, and with it the first write.
     if (this.#replica.isReplaying === true) return;
-    const { appliedLogBytes } = this.#replica;
-    const { earlySnapshotLogBytes = Number.POSITIVE_INFINITY } = this.#limits;
-    const isCheap =
-      appliedLogBytes >= earlySnapshotLogBytes &&
-      appliedLogBytes >= EARLY_FACTOR * this.#machine.sizeBytes;
-    const isWorth = isCheap || appliedLogBytes >= this.thresholdBytes;
+    const isWorth = appliedLogBytes >= this.thresholdBytes || this.#isCheap();
     if (isWorth || (this.#isDamaged && appliedLogBytes > 0)) this.#begin(nowMs);
+  }
+
+  /** Whether an early snapshot, which shortens the next restart, costs little. */
+  #isCheap(): boolean {
+    const { earlySnapshotLogBytes: least } = this.#limits;
+    if (least === undefined) return false;
+    const { sizeBytes } = this.#machine;
+    if (this.#replica.appliedLogBytes >= Math.max(least, EARLY_FACTOR * sizeBytes)) return true;
+    const dueBytes = Math.max(least, sizeBytes / EARLY_FACTOR);
+    return this.#pace.workBytes >= dueBytes && this.#pace.bytesPerMs * CALM_MS <= dueBytes;
   }
 
   /** Schedules a new snapshot from the in-memory state to replace an unreadable one. */
