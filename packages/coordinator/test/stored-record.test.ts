@@ -12,3 +12,13 @@ test.each([0, 64, 65, 256, 512, 513])('a stored value of %i bytes equals its sou
   expect({ ...stored }).toStrictEqual(expected);
   expect(recordBytes(stored)).toBe(recordBytes(expected));
 });
+
+test.each(['value', 'valueLatin1'])('a lazy record leaves its buffer when %s is read', (field) => {
+  const part = Uint8Array.of(1, 2, 3, 4);
+  const stored = storedRecord({ key: 'k', value: part.subarray(1, 3) }, true);
+  expect(stored.valueBytes).toBe(2);
+  part[1] = 255;
+  expect(stored[field]).toHaveLength(2);
+  part.fill(0);
+  expect([stored.value, stored.valueLatin1]).toEqual([Uint8Array.of(255, 3), '\xff\x03']);
+});
