@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 
 import type { Txn, WriteGuard } from '@raftd/client';
 import { parseToken, TOKEN_MAX } from '@raftd/node/internal/values';
-import { z } from 'zod';
+import * as z from 'zod';
 
 import { readStream } from '../arguments/kv-arguments.js';
 import { EXIT } from '../../exit-codes.js';
