@@ -25,6 +25,13 @@ const RETURNS = /^#+ Returns\n\n(.+)\n(?:\n(?=[#<*])|(?![^]))/gm;
 const NOTICE =
   '<!-- Generated from the doc comments in the sources by `npm run api-reference`. -->';
 
+/** The options that most programs set. Each list of options starts with these, in this order. */
+const COMMON_OPTIONS = `
+  cron timezone retries runTimeoutMs ids count from to tick allFailed waitMs shared ttlMs signal
+  onError namespace logger dataDir listen peers secretFile`
+  .trim()
+  .split(/\s+/);
+
 const MARKDOWN = {
   router: 'module',
   entryFileName: 'README',
@@ -111,6 +118,7 @@ async function generate(): Promise<ReadonlyMap<string, string>> {
   }
   requireDescriptions(project);
   removeInheritanceNotes(project);
+  putCommonOptionsFirst(project);
   await app.generateOutputs(project);
   const directory = join(scratch, 'pages');
   const pages = readdirSync(directory).map((name): [string, string] => {
@@ -160,6 +168,15 @@ function removeInheritanceNotes(project: ProjectReflection): void {
     delete member.inheritedFrom;
     delete member.overwrites;
     delete member.extendedBy;
+  }
+}
+
+function putCommonOptionsFirst(project: ProjectReflection): void {
+  const place = ({ name }: Reflection): number =>
+    COMMON_OPTIONS.includes(name) ? COMMON_OPTIONS.indexOf(name) : COMMON_OPTIONS.length;
+  for (const type of Object.values(project.reflections)) {
+    if (!type.isDeclaration() || !type.name.endsWith('Options')) continue;
+    for (const { children } of type.groups ?? []) children.sort((a, b) => place(a) - place(b));
   }
 }
 

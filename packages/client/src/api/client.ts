@@ -150,7 +150,7 @@ export class Client {
 
   /**
    * Deletes all keys of a range, in atomic parts of 10,000. `timeoutMs` applies to each part.
-   * Warning: `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
+   * An empty prefix is refused. `{ start: '' }` deletes every key.
    */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
     return rejectExtra(arguments, 2) ?? notingFailure(kv.deleteRange(this.#core, keys, options));
