@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeCommand, isAuthChange } from '../src/index.js';
+import { encodeCommand, affectsAuth } from '../src/index.js';
 
 const stamp = { session: 's', openedAtMs: 0, sequence: 1, mark: 1 };
 const change = { type: 'auth-change', action: 'auth-enable', name: '', roles: [], permissions: [] };
@@ -12,9 +12,9 @@ test('auth changes are recognized with any sender', () => {
   );
   for (const principal of [undefined, ...principals]) {
     const results = [change, { type: 'etcd-enable' }].map((command) =>
-      isAuthChange(encodeCommand({ stamp, command, principal })),
+      affectsAuth(encodeCommand({ stamp, command, principal })),
     );
     expect(results, principal?.user).toEqual([true, false]);
   }
-  expect(isAuthChange(new Uint8Array())).toBe(false);
+  expect(affectsAuth(new Uint8Array())).toBe(false);
 });

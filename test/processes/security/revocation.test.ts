@@ -23,9 +23,17 @@ const read = (path: string) => readFileSync(path, 'utf8');
 beforeAll(() => run('raftctl', ['cert', 'secret', SECRET]));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-const start = (nodes: number) =>
-  startCluster({ nodes, flags: ['--secret-file', SECRET, ...PATIENT] });
 const addressesOf = (cluster) => cluster.ids.map((id) => cluster.address(id)).join();
+
+/** Waits until authentication is on, because the secret can connect before that. */
+async function start(nodes: number) {
+  const cluster = await startCluster({ nodes, flags: ['--secret-file', SECRET, ...PATIENT] });
+  await using admin = await connect(addressesOf(cluster), AS_ADMIN);
+  await expect
+    .poll(async () => (await admin.auth.status()).enabled, { timeout: 60_000 })
+    .toBe(true);
+  return cluster;
+}
 
 /** Issues a certificate with the secret, and returns the `tls` option for it. */
 async function issue(user: string) {
@@ -91,7 +99,7 @@ test("a removed user's certificate stays revoked, and a new one works at once", 
   await admin.close();
   await cluster.killAll();
   await cluster.startNode('n1');
-  expect(await statusOverHttp(old)).toBe(503);
+  expect([await statusOverHttp(fresh), await statusOverHttp(old)]).toEqual([200, 503]);
 
   await cluster.killAll();
   for (const id of cluster.ids) {

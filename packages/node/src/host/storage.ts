@@ -1,4 +1,4 @@
-import { isAuthChange } from '@raftd/protocol';
+import { affectsAuth } from '@raftd/protocol';
 import type { ClusterIdentity, Entry } from '@raftd/raft';
 import { type LogStore, type OpenStorage, openLevelStorage } from '@raftd/storage';
 import { drawIncarnation } from './system.js';
@@ -10,7 +10,7 @@ import type { RaftdSettings } from '../settings/settings.js';
  * log.
  */
 export function changesAuth({ kind, payload }: Entry): boolean {
-  return kind === 'command' && isAuthChange(payload);
+  return kind === 'command' && affectsAuth(payload);
 }
 
 /** Opens the data directory. With `select`, only the log entries that it accepts are loaded now. */

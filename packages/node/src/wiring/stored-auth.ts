@@ -40,7 +40,7 @@ export class StoredAuth {
    * just joined is catching up.
    */
   get auth(): AuthTable | undefined {
-    const { appliedIndex, auth } = this.#machine.state;
+    const { appliedIndex, auth, wallOffsetMs } = this.#machine.state;
     if (this.#server.hasState()) {
       this.#knownFrom = 0;
       this.#changes = [];
@@ -48,17 +48,29 @@ export class StoredAuth {
     }
     if (appliedIndex < this.#knownFrom) return undefined;
     if (appliedIndex >= (this.#changes.at(-1)?.index ?? 0)) return auth;
-    this.#preview ??= this.#changes.filter(({ index }) => index > appliedIndex).reduce(after, auth);
+    this.#preview ??= this.#changes
+      .filter(({ index }) => index > appliedIndex)
+      .reduce(after, { auth, wallOffsetMs }).auth;
     return this.#preview;
   }
 }
 
-function after(auth: AuthTable, { payload }: Entry): AuthTable {
+interface Preview {
+  readonly auth: AuthTable;
+  readonly wallOffsetMs: number;
+}
+
+function after(before: Preview, { payload, clusterTimeMs }: Entry): Preview {
+  const { auth, wallOffsetMs } = before;
   const decoded = decodeCommand(payload);
-  if (!decoded.ok || decoded.value.stamp === undefined) return auth;
-  const { command, principal } = decoded.value;
+  if (!decoded.ok) return before;
+  const logged = decoded.value;
+  if (logged.command.type === 'set-wall-offset')
+    return { auth, wallOffsetMs: logged.command.wallOffsetMs };
+  if (logged.stamp === undefined) return before;
+  const { command, principal } = logged;
   const isAllowed = !auth.record.enabled || auth.rightsOf(principal)?.isAdmin === true;
-  if (command.type !== 'auth-change' || !isAllowed) return auth;
-  // The time of a removal is known only once it is applied, so assume the latest.
-  return previewAuth(auth, principal?.user, command, Date.now());
+  if (command.type !== 'auth-change' || !isAllowed) return before;
+  const wallMs = clusterTimeMs + wallOffsetMs;
+  return { auth: previewAuth(auth, principal?.user, command, wallMs), wallOffsetMs };
 }

@@ -1,4 +1,4 @@
-import { CLIENT_COMMAND, SENT_BY } from '../wire/tags.js';
+import { CLIENT_COMMAND, SENT_BY, SYSTEM_COMMAND } from '../wire/tags.js';
 
 /** MessagePack headers. A short string has its length in the low five bits. */
 const SHORT_STRING = 0xa0;
@@ -6,10 +6,11 @@ const STRING_8 = 0xd9;
 const STRING_16 = 0xda;
 
 /**
- * Whether a log entry changes users, roles or the authentication setting. It reads only the type
- * tag, which is cheap enough for a scan of the whole log.
+ * Whether a log entry changes users, roles, the authentication setting, or the clock that dates
+ * those changes. It reads only the type tag, which is cheap enough for a scan of the whole log.
  */
-export function isAuthChange(payload: Uint8Array): boolean {
+export function affectsAuth(payload: Uint8Array): boolean {
+  if (payload[1] === SYSTEM_COMMAND['set-wall-offset']) return true;
   const command = payload[1] === SENT_BY ? afterName(payload, afterName(payload, 2)) : 0;
   return payload[command + 1] === CLIENT_COMMAND['auth-change'];
 }
