@@ -13,6 +13,7 @@ import { Tab } from './tab.js';
 
 /** Under this name the page is no secure context, as on a private network without TLS. */
 const PROXY_HOST = 'raftd.test';
+const IS_SOAK = process.env['RAFTD_SOAK'] !== undefined;
 const VIEWPORT = { width: 1_440, height: 860 };
 const env = { ...process.env, TZ: 'Asia/Tokyo' };
 
@@ -33,7 +34,7 @@ async function inChromium(
   url: string,
   options: BrowserContextOptions = {},
 ): Promise<Tab> {
-  const executablePath = requireProgram(context, 'chromium');
+  const executablePath = requireProgram(context, 'chromium-headless-shell');
   const hosts = `--host-resolver-rules=MAP ${PROXY_HOST} 127.0.0.1`;
   const args = ['--disable-gpu', '--disable-quic', hosts];
   sharedChromium ??= chromium.launch({ executablePath, args, env });
@@ -95,36 +96,41 @@ export function visitInChromium(context: TestContext, url: string): Promise<Tab>
   return inChromium(context, 'Chromium', url);
 }
 
-/** Opens tabs in Chromium and Firefox for a page that needs no login. */
+/** Opens a tab in Chromium for a page that needs no login, and in the soak one in Firefox too. */
 export function visit(context: TestContext, url: string): Promise<InEachTab> {
-  return together([inChromium(context, 'Chromium', url), inFirefox(context, url)]);
+  const others = IS_SOAK ? [inFirefox(context, url)] : [];
+  return together([visitInChromium(context, url), ...others]);
 }
 
 /**
- * Creates a user of a secure cluster, and opens tabs for it: in Chromium with a client
- * certificate, in Chromium behind nginx, and in Firefox. The last two log in with an API token.
+ * Creates a user of a secure cluster, and opens a tab for it in Chromium with a client certificate.
+ * With `everywhere`, it also logs in with an API token, in Chromium behind nginx and in Firefox.
  */
 export async function visitAs(
   context: TestContext,
   cluster: LocalCluster,
   permissions: readonly object[] = [{ access: 'admin' }],
+  { everywhere = IS_SOAK } = {},
 ): Promise<InEachTab> {
   users += 1;
   const name = `user${users}`;
-  const proxy = await startProxy('nginx', requireProgram(context, 'nginx'), cluster);
-  context.onTestFinished(() => proxy[Symbol.asyncDispose]());
   await using client = await connect(cluster.endpoints, cluster.admin);
   await client.auth.addRole(name, permissions);
   await client.auth.addUser({ name, roles: [name] });
-  const login = `${name}:${encodeURIComponent((await client.auth.createToken(name)).token)}`;
   await cluster.certificates.create('client', name);
-  await expect.poll(() => httpGet(`http://127.0.0.1:${proxy.port}/raftd/livez`)).toBeDefined();
   const { cert: certPath, key: keyPath } = cluster.certificates.of(name);
   const origin = `https://${cluster.address('n1')}`;
-  return together([
+  const withCertificate = () =>
     inChromium(context, 'Chromium with a client certificate', `${origin}/`, {
       clientCertificates: [{ origin, certPath, keyPath }],
-    }),
+    });
+  if (!everywhere) return together([withCertificate()]);
+  const proxy = await startProxy('nginx', requireProgram(context, 'nginx'), cluster);
+  context.onTestFinished(() => proxy[Symbol.asyncDispose]());
+  const login = `${name}:${encodeURIComponent((await client.auth.createToken(name)).token)}`;
+  await expect.poll(() => httpGet(`http://127.0.0.1:${proxy.port}/raftd/livez`)).toBeDefined();
+  return together([
+    withCertificate(),
     inChromium(
       context,
       'Chromium behind nginx',

@@ -224,7 +224,7 @@ test('the search finds each holder of a semaphore, and ignores outer spaces', as
 test('the keyboard reaches a command and copies it', async (context) => {
   await startJob(client, 'broken', {}, () => Promise.reject(new Error('declined')));
   await client.job('broken').trigger();
-  const each = await visitAs(context, cluster);
+  const each = await visitAs(context, cluster, undefined, { everywhere: true });
   await each(async (tab) => {
     await tab.open('#job=broken');
     await tab.see('Ticks', 'raftctl job retry broken');
@@ -349,7 +349,7 @@ test('the playground tells each step of a freeze, and the keyboard reaches it', 
         .observe(notice, { subtree: true, childList: true, characterData: true });
     }`);
   });
-  await each((tab) => tab.name === 'Firefox' && tab.click('Freeze the leading worker'));
+  await each((tab) => tab.name === 'Chromium' && tab.click('Freeze the leading worker'));
   await each(async (tab) => {
     await tab.see('Playground', 'Now try without fencing');
     const notices: string[] = await tab.page.evaluate('notices');
@@ -358,7 +358,7 @@ test('the playground tells each step of a freeze, and the keyboard reaches it', 
     expect.soft(notices.at(-1)).toMatch(story);
     await tab.review('playground');
   });
-  await each((tab) => tab.name === 'Firefox' && tab.click('', 'aside input[type=checkbox]'));
+  await each((tab) => tab.name === 'Chromium' && tab.click('', 'aside input[type=checkbox]'));
   await each(async (tab) => {
     await tab.until("document.querySelector('aside input').checked").toBe(false);
     await tab.open();

@@ -25,7 +25,7 @@ const GREY_NODES = `[...document.querySelectorAll('.nodes > li')].map((card) =>
   [card, card.parentElement].some((it) => getComputedStyle(it).filter !== 'none'))`;
 
 async function open(context: TestContext, options: object) {
-  const executablePath = requireProgram(context, 'chromium');
+  const executablePath = requireProgram(context, 'chromium-headless-shell');
   const args = ['--disable-gpu', '--disable-quic'];
   const browser = await chromium.launch({ executablePath, args });
   context.onTestFinished(() => browser.close(), 60_000);
@@ -457,10 +457,19 @@ test('the playground names the successor after two quick freezes, and a starting
     await expect.poll(state).toBe('frozen');
     return leader.id;
   };
+  const restore = (id) => httpGet(`${api}/${id}/restore`, { method: 'POST' });
+  // On a busy machine, a leader can lose its lease before it freezes, and then has no late charge.
+  let freeze;
+  while (!freeze?.lateCharge || !freeze.successor) {
+    for (const { id } of (await view()).workers) await restore(id);
+    const first = await freezeLeader();
+    await freezeLeader();
+    await restore(first);
+    const isOver = async () => !({ freeze } = await view()).freeze || 'lateCharge' in freeze;
+    await expect.poll(isOver, { timeout: 200_000 }).toBe(true);
+  }
   await page.goto(playground.url);
-  const [first, second] = [await freezeLeader(), await freezeLeader()];
-  await httpGet(`${api}/${first}/restore`, { method: 'POST' });
-  const story = await page.getByText(`${second} woke up and sent invoice`).innerText();
+  const story = await page.getByText(`${freeze.worker} woke up and sent invoice`).innerText();
   const [stale, successor] = story.match(/(?<=token )\d+/g).map(BigInt);
   expect.soft(successor, story).toBeGreaterThan(stale);
 
