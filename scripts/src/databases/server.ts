@@ -1,5 +1,5 @@
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
-import { chownSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, rmSync, statfsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -18,6 +18,8 @@ export interface ServerSpec {
    * copies of it.
    */
   readonly template?: string;
+  /** Whether a test run may keep the data in memory, where it outlasts a crash of the server. */
+  readonly mayBeInMemory?: boolean;
   /** Returns the command line that starts the server. */
   readonly run: (directory: string, port: number) => CommandLine;
   readonly url: (port: number) => string;
@@ -40,12 +42,16 @@ export interface ServerSpec {
 
 const START_TIMEOUT_MS = 90_000;
 
+const MEMORY = '/dev/shm';
+/** A container has only 64 MiB there by default. */
+const MEMORY_BYTES_MIN = 4 * 2 ** 30;
+
 const execute = promisify(execFile);
 
 /** A database server on a free loopback port, with its data in a temporary directory. */
 export class DatabaseServer {
   /** Holds the data and the Unix socket. `pg` accepts it as `host`, together with `port`. */
-  readonly directory: string = mkdtempSync(join(tmpdir(), 'raftd-db-'));
+  readonly directory: string;
   readonly #spec: ServerSpec;
   readonly #user: { uid: number; gid: number } | undefined;
   readonly #options: { cwd: string; env: NodeJS.ProcessEnv };
@@ -54,6 +60,7 @@ export class DatabaseServer {
   #closed: Promise<unknown> | undefined;
 
   private constructor(spec: ServerSpec) {
+    this.directory = mkdtempSync(join(parentFor(spec), 'raftd-db-'));
     this.#spec = spec;
     this.#user = spec.keepsUser === true ? undefined : unprivilegedUser();
     const env = { ...process.env, LC_ALL: 'C', ...spec.environment };
@@ -158,6 +165,14 @@ export class DatabaseServer {
     }).finally(() => clearTimeout(timer));
     await this.#spec.prepare?.(this.url);
   }
+}
+
+/** Tests change their schemas all the time, and each change would wait for the disk. */
+function parentFor({ mayBeInMemory }: ServerSpec): string {
+  if (!mayBeInMemory || !process.env['RAFTD_TEST_DIRECTORY'] || !existsSync(MEMORY))
+    return tmpdir();
+  const { bavail, bsize } = statfsSync(MEMORY);
+  return bavail * bsize < MEMORY_BYTES_MIN ? tmpdir() : MEMORY;
 }
 
 /**

@@ -41,6 +41,7 @@ export function startPostgres(settings: readonly string[] = []): Promise<Databas
       '--no-sync',
     ],
     template: 'postgres',
+    mayBeInMemory: true,
     run: (directory, port) => [
       program('postgres', 'postgresql'),
       `-D${directory}/data`,
@@ -101,6 +102,7 @@ export function startMariaDb(settings: readonly string[] = []): Promise<Database
       '--auth-root-authentication-method=normal',
     ],
     template: 'mariadb',
+    mayBeInMemory: true,
     run: (directory, port) => [
       program('mariadbd', 'mariadb-server'),
       ...options(directory),
