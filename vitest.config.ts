@@ -8,6 +8,8 @@ const SMOKE = [
   'test/processes/raftctl/range.test.ts',
 ];
 const CORE = ['packages/{raft,coordinator}/test/**/*.test.ts', 'test/suites/raft-traces.test.ts'];
+/** The two longest files. */
+const SQL = ['test/processes/fencing/{postgres,mysql}.test.ts'];
 const SUFFIXED = '**/*.{isolated,mocks,slow,soak,checkers}.test.ts';
 
 const quick = { testTimeout: 120_000, hookTimeout: 120_000 };
@@ -17,6 +19,8 @@ const real = {
   hookTimeout: 300_000,
   setupFiles: ['test/suites/node-crashes.ts'],
 };
+// Each file starts a cluster, so by default two run at once, after the other projects.
+const heavy = { maxWorkers: 2, sequence: { groupOrder: 1 }, ...real };
 
 /** The path and name of a file decide its project. scripts/src/test.ts makes suites of these. */
 const PROJECTS = {
@@ -35,14 +39,8 @@ const PROJECTS = {
   sim: { include: ['sim/**/*.test.ts'], exclude: [...SMOKE, SUFFIXED], isolate: false, ...slow },
   soak: { include: ['**/*.soak.test.ts'], ...slow },
   checkers: { include: ['**/*.checkers.test.ts'], ...slow },
-  // Each file starts a cluster, so by default two run at once, after the other projects.
-  processes: {
-    include: ['test/processes/**/*.test.ts'],
-    exclude: SMOKE,
-    maxWorkers: 2,
-    sequence: { groupOrder: 1 },
-    ...real,
-  },
+  processes: { include: ['test/processes/**/*.test.ts'], exclude: [...SMOKE, ...SQL], ...heavy },
+  sql: { include: SQL, ...heavy },
 };
 
 const source = { conditions: ['@raftd/source', 'node'] };
@@ -65,7 +63,7 @@ export default defineConfig(({ mode }) => ({
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
     expect: { poll: { timeout: 60_000, interval: 50 } },
     // The soak jobs of these names run the tests that have them.
-    tags: [{ name: 'programs' }, { name: 'stores' }],
+    tags: [{ name: 'programs' }, { name: 'stores' }, { name: 'libraries' }],
     setupFiles: ['test/suites/property-seed.ts', 'test/suites/expected-outages.ts'],
     server: { deps: { external: [BUILT] } },
     projects: Object.entries(PROJECTS).map(([name, test]) => ({

@@ -56,6 +56,15 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     description: 'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm and Chromium',
     args: [TEST, '--project=processes', '--tags-filter=programs'],
   },
+  libraries: {
+    description:
+      "the SQL guards with each library on MySQL, and with the libraries' older versions",
+    args: [TEST, 'fencing/postgres.test', 'fencing/mysql.test', '--tags-filter=libraries'],
+  },
+  browsers: {
+    description: 'the dashboard in Chromium, in Chromium behind nginx, and in Firefox',
+    args: [TEST, 'test/processes/monitoring/dashboard-'],
+  },
   versions: {
     description: 'the newest Node.js, Bun and Deno, and the oldest and newest drivers',
     args: ['scripts/dist/versions/main.js'],

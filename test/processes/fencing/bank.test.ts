@@ -76,6 +76,7 @@ describe.each([
 
   test('keeps its total through freezes and kills', {
     timeout: DURATION_MS + 600_000,
+    tags: dialect === 'postgres' ? [] : ['programs'],
   }, async (context) => {
     const { db, system, totalAfter } = await open(context, 'all');
     const endMs = performance.now() + DURATION_MS;

@@ -5,12 +5,24 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import { onTestFinished } from 'vitest';
-import { openLibrary, prismaDirectory } from './libraries.mjs';
+import { describe, onTestFinished } from 'vitest';
+import { librariesOf, openLibrary, prismaDirectory } from './libraries.mjs';
 import type { SqlAdapter } from './sql-adapter.js';
 
 export const CHARGES =
   "SELECT CONCAT(customer, ' ', cents) AS value FROM charges ORDER BY customer";
+
+/** CI has the newest version of each library on PostgreSQL, and Drizzle on MySQL. */
+export function tagsOf({ dialect }: SqlAdapter, library: string): string[] {
+  const isInCi = dialect === 'mysql' ? library === 'Drizzle' : !/ [\d.]+$/.test(library);
+  return isInCi ? [] : ['libraries'];
+}
+
+/** Defines a suite for each library of the database. */
+export function describeLibraries(sql: SqlAdapter, define: (library: string) => void) {
+  for (const name of librariesOf(sql.dialect))
+    describe(name, { tags: tagsOf(sql, name) }, () => define(name));
+}
 
 /** Writes `client.mjs` to the directory `cwd`. */
 export async function generatePrismaClient(dialect: string, cwd: string) {

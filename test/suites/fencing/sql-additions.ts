@@ -3,10 +3,10 @@
 
 import { createRequire } from 'node:module';
 import { Kysely } from 'kysely';
-import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { A, B } from './guard.js';
-import { insertCharge, librariesOf } from './libraries.mjs';
-import { CHARGES, open, prepareCharges } from './library-setup.js';
+import { insertCharge } from './libraries.mjs';
+import { CHARGES, describeLibraries, open, prepareCharges } from './library-setup.js';
 import { pausedWrite, recordWarnings, type SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
@@ -141,7 +141,7 @@ export function testAdditions(sql: SqlAdapter) {
     expect(await charges()).toEqual(['1 100', '3 100']);
   }
 
-  describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
+  describeLibraries(sql, (name) => {
     // Controlled transactions came with Kysely 0.28, and the soak installs 0.27 as `kysely` too.
     const hasControlled = name !== 'Kysely 0.27' && 'startTransaction' in Kysely.prototype;
     const ways = Object.entries(BEGINNINGS[name.split(' ')[0]]).filter(

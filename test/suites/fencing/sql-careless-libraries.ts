@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runProperty } from '../run-property.js';
 import { A } from './guard.js';
 import { insertCharge, librariesOf } from './libraries.mjs';
-import { CHARGES, open } from './library-setup.js';
+import { CHARGES, open, tagsOf } from './library-setup.js';
 import { heavyRival, type SqlAdapter } from './sql-adapter.js';
 import { gate, outcome } from './store-contract.js';
 
@@ -159,11 +159,16 @@ export function testCarelessLibraries(sql: SqlAdapter) {
   const names = librariesOf(sql.dialect).filter((name) => !name.includes(' '));
   const timeout = 300_000 + 2_000 * RUNS;
 
-  test.each(names)('%s commits no row after a successor has read', { timeout }, async (name) => {
-    const { details, results } = await runCarelessly(sql, name, true);
-    expect(details.errorInstance, fc.stringify(details.counterexample)).toBeNull();
-    expect([...results]).toEqual(expect.arrayContaining(['ok', 'thrown', 'committed', 'nothing']));
-  });
+  for (const name of names) {
+    const options = { timeout, tags: tagsOf(sql, name) };
+    test(`${name} commits no row after a successor has read`, options, async () => {
+      const { details, results } = await runCarelessly(sql, name, true);
+      expect(details.errorInstance, fc.stringify(details.counterexample)).toBeNull();
+      expect([...results]).toEqual(
+        expect.arrayContaining(['ok', 'thrown', 'committed', 'nothing']),
+      );
+    });
+  }
 
   test('the same transactions commit a stale row if the table is not protected', async () => {
     const { details } = await runCarelessly(sql, 'Drizzle', false);

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@raftd/client';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { isStopped } from '../../src/process-state.js';
 import { A, B } from './guard.js';
 import { librariesOf } from './libraries.mjs';
-import { CHARGES, open, prepareCharges } from './library-setup.js';
+import { CHARGES, describeLibraries, open, prepareCharges } from './library-setup.js';
 import type { SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
@@ -81,8 +81,9 @@ export function testLibraries(sql: SqlAdapter) {
     },
   );
 
-  describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
-    test('a stale token is FENCED, and commits nothing even if that is ignored', async () => {
+  test.each(librariesOf(sql.dialect))(
+    '%s: a stale token is FENCED, and commits nothing even if that is ignored',
+    async (name) => {
       const library = await open(sql, name);
       const fence = sql.fence();
       const grant = { ...B, lock: "?:a $1 '\\", holder: '?' };
@@ -97,8 +98,10 @@ export function testLibraries(sql: SqlAdapter) {
       await expect(fence.check(grant, library.main)).rejects.toThrow('INVALID_OPERATION');
       expect(await sql.values(CHARGES)).toEqual(['1 100', '2 100', '5 100']);
       expect(fence.counts()).toMatchObject({ admitted: 3, raised: 1 });
-    });
+    },
+  );
 
+  describeLibraries(sql, (name) => {
     if (/^(Drizzle|Knex|TypeORM)$/.test(name)) {
       test('statements wait for checks that are not awaited', async () => {
         const library = await open(sql, name);

@@ -1,10 +1,10 @@
 // The hooks and type parsers with which applications change results.
 
 import pg from 'pg';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { A, B } from './guard.js';
-import { librariesOf, openPool } from './libraries.mjs';
-import { CHARGES, open, prepareCharges } from './library-setup.js';
+import { openPool } from './libraries.mjs';
+import { CHARGES, describeLibraries, open, prepareCharges } from './library-setup.js';
 import type { SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
@@ -91,7 +91,7 @@ export function testResultHooks(sql: SqlAdapter) {
     });
   });
 
-  describe.each(librariesOf(sql.dialect))('the hooks of %s', (name: string) => {
+  describeLibraries(sql, (name) => {
     async function start() {
       const hooks = createHooks();
       const library = await open(sql, name, { hooks });
@@ -106,7 +106,7 @@ export function testResultHooks(sql: SqlAdapter) {
       return charge;
     }
 
-    test('may parse text and rename columns', async () => {
+    test('its hooks may parse text and rename columns', async () => {
       const charge = await start();
       const changes = { onText: parse, onResult: (it) => deep(parse, it) };
       await charge(changes, newer, 1);
@@ -114,7 +114,7 @@ export function testResultHooks(sql: SqlAdapter) {
       expect(await sql.values(CHARGES)).toEqual(['1 1']);
     });
 
-    test('are bypassed or refused if they replace text or drop rows', async () => {
+    test('its hooks are bypassed or refused if they replace text or drop rows', async () => {
       const charge = await start();
       await charge({}, newer, 1);
       for (const [hook, changeWith] of [
