@@ -69,9 +69,19 @@ test('default backups give their space to the data, except the newest', async ()
   const own = series({ isDefault: true });
   for (const index of [1, 2, 3]) await storeBackup(own, backup(index, { keep: 5 }), chunks);
   const newest = names().at(-1);
-  const tooLarge = backup(4, { keep: 5, reserveBytes: 2 ** 60 });
+  const tooLarge = backup(4, { keep: 5, sizeBytes: 2 ** 59, reserveBytes: 2 ** 60 });
   await expect(storeBackup(own, tooLarge, chunks)).rejects.toThrow('disk of the data directory');
   expect(names()).toEqual([newest]);
+});
+
+test.for([
+  [19e6, 'fulfilled'],
+  [21e6, 'rejected'],
+])('with 1 GB free, five default backups of %i bytes are %s', async ([sizeBytes, status]) => {
+  vi.mocked(statfs).mockResolvedValue({ type: 0xef53, bsize: 1_000, bavail: 1e6, blocks: 1e6 });
+  const next = backup(1, { keep: 5, sizeBytes, reserveBytes: 2 ** 30 });
+  const stored = storeBackup(series({ isDefault: true }), next, chunks);
+  expect(await Promise.allSettled([stored])).toMatchObject([{ status }]);
 });
 
 test.each([

@@ -339,7 +339,7 @@ test('an application survives a new secret and token, and a restore repeats no t
   await single.kill('n1', 'SIGTERM');
   await single.startNode('n1');
   await lock.guard.put('report', 'still held');
-  await expect(connect(first)).rejects.toThrow('get a new URL with "raftctl app url"');
+  await expect(connect(first)).rejects.toThrow(/get a new URL with "raftctl app url"(?!, or)/);
 
   const ticks = [];
   const job = ({ scheduledAt }) => void ticks.push(+scheduledAt);

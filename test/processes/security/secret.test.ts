@@ -4,6 +4,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import {
   chmodSync,
+  chownSync,
   copyFileSync,
   mkdtempSync,
   readFileSync,
@@ -178,7 +179,7 @@ test('the secret is replaced while a lock stays held, and the old one is then re
     environment: { RAFTD_SECRET_FILE: file, RAFTD_ENDPOINTS: endpoints },
   });
   expect([early.stderr, read(file)]).toEqual([`raftctl: first install ${file} on n3\n`, trusting]);
-  expect((await admin('doctor')).stdout).toMatch(/not finished.*raftctl secret status/s);
+  expect((await admin('doctor')).stdout).toMatch(/several secrets.*raftctl secret status/s);
   install('n3');
   writeFileSync(url, (await admin('app url shop')).stdout);
   expect(await secret('replace')).toMatchObject({ stage: 'used' });
@@ -189,7 +190,7 @@ test('the secret is replaced while a lock stays held, and the old one is then re
   await expect.poll(advice).toContain('with the later version');
 
   await cluster.kill('n3', 'SIGTERM');
-  expect((await admin('secret replace')).stderr).toMatch(/first make n3 answer.*--force/);
+  expect((await admin('secret replace')).stderr).toMatch(/first check the file on n3.*--force/);
   await cluster.startNode('n3');
   expect(await secret('replace')).toMatchObject({ stage: 'single' });
   install('n1', 'n2', 'n3');
@@ -215,14 +216,28 @@ test('the secret is replaced while a lock stays held, and the old one is then re
 
 test('"secret replace" refuses a secret that it cannot rewrite', async () => {
   await using cluster = await start(1);
+  const other = join(scratch, 'further.secret');
+  await run('raftctl', ['cert', 'secret', other]);
   for (const [RAFTD_SECRET_FILE, says] of [
     ['', '--secret-file or RAFTD_SECRET_FILE'],
     [read(SECRET), 'must be a path'],
     [saved(read(SECRET) + read(SECRET)), 'several secrets'],
+    [saved(read(SECRET) + read(`${other}.crt`)), 'several secrets or CAs'],
   ]) {
     const refused = await raftctl(addressesOf(cluster), 'secret replace', { RAFTD_SECRET_FILE });
     expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining(says) });
   }
+});
+
+test.runIf(process.geteuid?.() === 0)('a replaced secret keeps its group', async () => {
+  await using cluster = await start(1);
+  const file = saved(read(SECRET));
+  chownSync(file, 0, 1234);
+  chmodSync(file, 0o640);
+  const replaced = await raftctl(addressesOf(cluster), 'secret replace', {
+    RAFTD_SECRET_FILE: file,
+  });
+  expect([replaced.code, statSync(file)]).toMatchObject([0, { gid: 1234, mode: 0o100640 }]);
 });
 
 test("doctor reports a secret that everyone can read, or that is a worker's CA", async () => {

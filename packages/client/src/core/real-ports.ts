@@ -19,6 +19,7 @@ import { realTls } from '../security/real-tls.js';
 import { SharedTimers } from '../time/shared-timers.js';
 import { guardedLogger } from '../warnings/unhandled-errors.js';
 import {
+  CHECK_CA,
   DEFAULT_TRANSPORT_SETTINGS,
   dialClient,
   hashes,
@@ -113,5 +114,5 @@ const dialWith =
 
 function withUrlAdvice(error: ErrorBody): ErrorBody {
   const advice = 'if the secret was replaced, get a new URL with "raftctl app url"';
-  return { ...error, message: error.message.replace('check --tls-ca', advice) };
+  return { ...error, message: error.message.replace(CHECK_CA, advice) };
 }

@@ -50,6 +50,9 @@ const NAME = /^(\d{8}T\d{6}Z)-(\w+)-(\d+)-(.+)\.backup(\.\d+\.unfinished)?$/;
 /** The `statfs` types of ZFS and btrfs, whose volumes share space but not their device number. */
 const POOLED: readonly number[] = [0x2fc12fc1, 0x9123683e];
 
+/** Default backups may take this share of the free space, even if that is below the reserve. */
+const SMALL_SHARE = 0.1;
+
 export async function newestBackup(series: BackupSeries): Promise<StoredBackup | undefined> {
   const newest = (await list(series)).find(({ isUnfinished }) => !isUnfinished);
   if (newest === undefined) return undefined;
@@ -77,9 +80,9 @@ export async function storeBackup(
   const listed = [...own, ...others.sort((one, other) => other.takenAtMs - one.takenAtMs)];
   await remove(listed.filter(({ isUnfinished }) => isUnfinished));
   const earlier = listed.filter((one) => !one.isUnfinished && one.file !== file);
-  while (series.isDefault && earlier.length > 1 && (await lackOfRoom(directory, backup)))
+  while (series.isDefault && earlier.length > 1 && (await lackOfRoom(series, backup)))
     await remove(earlier.splice(-1));
-  await assertRoom(directory, backup);
+  await assertRoom(series, backup);
   const { sizeBytes } = await writeBackupFile(file, async (write) => {
     let bytes = 0;
     for await (const chunk of chunks) {
@@ -87,7 +90,7 @@ export async function storeBackup(
       bytes += chunk.length;
     }
     // Other nodes may have written to the same disk meanwhile.
-    await assertRoom(directory, { ...backup, sizeBytes: 0 });
+    await assertRoom(series, backup, 0);
     return { sizeBytes: bytes };
   });
   await remove(earlier.slice(keep - 1));
@@ -116,21 +119,29 @@ async function remove(files: readonly Listed[]): Promise<void> {
 }
 
 /** Keeps backups from filling the data disk, which would stop the cluster's writes. */
-async function assertRoom(directory: string, backup: NewBackup): Promise<void> {
-  const problem = await lackOfRoom(directory, backup);
+async function assertRoom(series: BackupSeries, backup: NewBackup, bytes?: number): Promise<void> {
+  const problem = await lackOfRoom(series, backup, bytes);
   if (problem !== undefined) throw new Error(problem);
 }
 
-async function lackOfRoom(directory: string, backup: NewBackup): Promise<string | undefined> {
+/** `bytes` is how much of the backup has yet to be written. */
+async function lackOfRoom(
+  { directory, isDefault }: BackupSeries,
+  backup: NewBackup,
+  bytes: number = backup.sizeBytes,
+): Promise<string | undefined> {
   const stats = await statfs(directory);
   const { type } = stats;
   const mayShareSpace = POOLED.includes(type)
     ? type === (await statfs(backup.dataDirectory)).type
     : (await stat(directory)).dev === (await stat(backup.dataDirectory)).dev;
-  if (!mayShareSpace || freeBytesOf(stats) - backup.sizeBytes >= backup.reserveBytes)
-    return undefined;
+  const leftBytes = freeBytesOf(stats) - bytes;
+  // A small volume never has the whole reserve free, but should still have backups.
+  const isSmall = isDefault && backup.keep * backup.sizeBytes < SMALL_SHARE * leftBytes;
+  if (!mayShareSpace || leftBytes >= backup.reserveBytes || isSmall) return undefined;
   return (
     `${directory} may be on the disk of the data directory, where backups leave ` +
-    `${formatSize(backup.reserveBytes)} free; it has ${formatSize(freeBytesOf(stats))}`
+    `${formatSize(backup.reserveBytes)} free; it has ${formatSize(freeBytesOf(stats))}; ` +
+    'enlarge that disk, or set --backup-dir to another one or to off'
   );
 }

@@ -30,11 +30,11 @@ export async function addRestoreAdvice(error: Error, settings: RaftdSettings): P
   const which = `its backup of ${new Date(backup.takenAtMs).toISOString()}`;
   const how =
     otherNodes(settings) === undefined
-      ? `If this is the only node, stop the workers, and restore ${which}`
+      ? `To restore ${which}, first stop the workers`
       : `If no node has good data, stop all nodes and workers, copy ${which} to each node, and ` +
         'restore it there with the id and directory of that node';
   const command = restoreCommand(settings, backup.file);
-  error.message += `. ${how}, which loses all later writes: ${command}`;
+  error.message += `. ${how}. A restore loses all later writes: ${command}`;
 }
 
 /** Another cluster may share `--backup-dir`, and have a node of the same id. */

@@ -3,8 +3,10 @@ import { errorBody, type ErrorBody } from '@raftd/protocol';
 /** The HTTP header in the response to an unencrypted request on a port that requires TLS. */
 export const TLS_REQUIRED_HEADER = 'raftd-tls-required';
 
-const UNTRUSTED =
-  'it is not signed by a trusted CA; check --tls-ca, or whether the secret was replaced';
+/** The advice for a certificate that no trusted CA has signed. */
+export const CHECK_CA = 'check --tls-ca, or whether the secret was replaced';
+
+const UNTRUSTED = `it is not signed by a trusted CA; ${CHECK_CA}`;
 
 const ADD_NAME = 'A node with a secret gets further names from --http-hosts';
 

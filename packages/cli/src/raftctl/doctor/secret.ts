@@ -36,7 +36,9 @@ export function nodeSecretFindings(nodes: readonly ProbedNode[]): Finding[] {
     .filter((it) => it.isReadableByAll)
     .map(({ node }) => warning(node, 'every user of its host can read the secret', MAKE_PRIVATE));
   if (new Set(all.flatMap(({ ids }) => ids)).size > 1)
-    findings.push(warning(null, 'the replacement of the secret is not finished', FINISH));
+    findings.push(
+      warning(null, 'the nodes trust several secrets, as during a replacement', FINISH),
+    );
   return findings;
 }
 

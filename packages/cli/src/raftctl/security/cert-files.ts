@@ -244,7 +244,7 @@ function write(files: readonly NewFile[], directory: string, argument: string): 
   return files.map(({ path }) => path);
 }
 
-/** Under root, the new file gets the owner of the old one, so that a node can read its key. */
+/** Under root, the new file gets the owner and group of the old one, so that a node can read its key. */
 function writeReplacement(path: string, suffix: string, text: string, mode: number): void {
   const old = lstatSync(path, { throwIfNoEntry: false });
   const descriptor = openSync(path + suffix, 'wx', mode);
@@ -252,7 +252,11 @@ function writeReplacement(path: string, suffix: string, text: string, mode: numb
     writeFileSync(descriptor, text);
     // A certificate is public, and a umask such as 027 would hide it from the node's user.
     if (mode === 0o644) fchmodSync(descriptor, mode);
-    if (old?.uid && process.geteuid?.() === 0) fchownSync(descriptor, old.uid, old.gid);
+    if (old?.isFile() && process.geteuid?.() === 0) {
+      fchownSync(descriptor, old.uid, old.gid);
+      // A key that only its owner and its group could read stays so.
+      if ((old.mode & 0o044) === 0o040) fchmodSync(descriptor, mode | 0o040);
+    }
     fsyncSync(descriptor);
   } finally {
     closeSync(descriptor);

@@ -105,7 +105,8 @@ async function secretsOfNodes(client: Client, globals: GlobalOptions): Promise<N
     const node = id ?? address;
     const ids = probe.type === 'status' && probe.status.id === id && probe.status.secret?.ids;
     if (ids) return { node, uses: ids[0] ?? null, trusts: ids, problem: null };
-    const problem = probe.type === 'status' ? `${address} reports no secret of it` : probe.reason;
+    const problem =
+      probe.type === 'status' ? `${address} does not report its secret` : probe.reason;
     return { node, uses: null, trusts: [], problem };
   });
 }
@@ -127,7 +128,7 @@ function unchecked(nodes: readonly NodeSecrets[]): string[] {
     .filter(({ problem }) => problem !== null)
     .map(
       ({ node, problem }) =>
-        `make ${node} answer (${problem}), or check its file yourself and run: ${REPLACE} --force`,
+        `check the file on ${node} yourself (${problem}); "${REPLACE}" then needs --force`,
     );
 }
 

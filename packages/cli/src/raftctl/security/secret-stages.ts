@@ -3,7 +3,7 @@
 //
 // - `single`: one secret.
 // - `trusted`: the old secret, `NEXT` and the new secret.
-// - `used`: the new secret, and the CA's certificate of the old one.
+// - `used`: the new secret, `PREVIOUS` and the CA's certificate of the old one.
 
 import { parseClusterSecret } from '@raftd/transport';
 
@@ -13,28 +13,23 @@ import { ExitError } from '../exit.js';
 export type Stage = 'single' | 'trusted' | 'used';
 
 const NEXT = '# The next secret:';
+const PREVIOUS = '# The previous secret:';
 
 export function stageOf(text: string): Stage {
   if (text.includes(NEXT)) return 'trusted';
-  return parseClusterSecret(text).ids.length === 1 ? 'single' : 'used';
+  return text.includes(PREVIOUS) ? 'used' : 'single';
 }
 
 /** The text of the stage that follows. */
 export async function nextStage(text: string, newSecret: () => Promise<string>): Promise<string> {
   const [old = '', next] = text.split(NEXT).map((part) => `${part.trim()}\n`);
-  if (next !== undefined) return next + parseClusterSecret(old).trusted;
-  const [first = '', others = ''] = splitAfterSecret(old);
-  if (others.includes('PRIVATE KEY')) {
+  if (next !== undefined) return `${next}${PREVIOUS}\n${parseClusterSecret(old).trusted}`;
+  const [own = ''] = old.split(PREVIOUS);
+  if (parseClusterSecret(own).ids.length > 1) {
     const message =
-      'the file has several secrets, and does not show which is the new one; keep only the one ' +
-      'that "raftctl secret status" shows in use on all nodes, and install that first';
+      'the file has several secrets or CAs, and does not show what they are for; keep only the ' +
+      'secret that "raftctl secret status" shows in use on all nodes, and install that first';
     throw new ExitError(EXIT.usage, message);
   }
-  return stageOf(text) === 'used' ? first : `${old}${NEXT}\n${await newSecret()}`;
-}
-
-/** A secret ends with its second key. */
-function splitAfterSecret(text: string): readonly string[] {
-  const [login, issuer, ...others] = text.split(/(?<=-----END PRIVATE KEY-----\r?\n)/);
-  return [`${login}${issuer}`, others.join('')];
+  return own === old ? `${old}${NEXT}\n${await newSecret()}` : own;
 }
