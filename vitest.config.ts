@@ -8,8 +8,6 @@ const SMOKE = [
   'test/processes/raftctl/range.test.ts',
 ];
 const CORE = ['packages/{raft,coordinator}/test/**/*.test.ts', 'test/suites/raft-traces.test.ts'];
-/** The two longest files. */
-const SQL = ['test/processes/fencing/{postgres,mysql}.test.ts'];
 const SUFFIXED = '**/*.{isolated,mocks,slow,soak,checkers}.test.ts';
 
 const quick = { testTimeout: 120_000, hookTimeout: 120_000 };
@@ -19,8 +17,6 @@ const real = {
   hookTimeout: 300_000,
   setupFiles: ['test/suites/node-crashes.ts'],
 };
-// Each file starts a cluster, so by default two run at once, after the other projects.
-const heavy = { maxWorkers: 2, sequence: { groupOrder: 1 }, ...real };
 
 /** The path and name of a file decide its project. scripts/src/test.ts makes suites of these. */
 const PROJECTS = {
@@ -39,8 +35,14 @@ const PROJECTS = {
   sim: { include: ['sim/**/*.test.ts'], exclude: [...SMOKE, SUFFIXED], isolate: false, ...slow },
   soak: { include: ['**/*.soak.test.ts'], ...slow },
   checkers: { include: ['**/*.checkers.test.ts'], ...slow },
-  processes: { include: ['test/processes/**/*.test.ts'], exclude: [...SMOKE, ...SQL], ...heavy },
-  sql: { include: SQL, ...heavy },
+  // Each file starts a cluster, so by default two run at once, after the other projects.
+  processes: {
+    include: ['test/processes/**/*.test.ts'],
+    exclude: SMOKE,
+    maxWorkers: 2,
+    sequence: { groupOrder: 1 },
+    ...real,
+  },
 };
 
 const source = { conditions: ['@raftd/source', 'node'] };

@@ -17,8 +17,6 @@ interface Run {
   readonly workers?: number;
   /** If set, this run gets this niceness, and its output is printed after all runs have ended. */
   readonly nice?: number;
-  /** The run that starts when this one has ended. */
-  readonly next?: Run;
 }
 
 const projects = (...names: readonly string[]): readonly string[] => [
@@ -33,16 +31,10 @@ const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly Run[]>> = {
     { args: QUICK },
     { args: [...projects('core'), '--mode=core-coverage'], workers: 1, nice: 0 },
   ],
-  // Tests of real processes often wait, which leaves time for a fourth worker. It runs the tests
-  // that never wait at a lower priority, and then the SQL files.
+  // Tests of real processes often wait, so the other tests run beside them at a lower priority.
   full: [
     { args: projects('processes'), workers: 3 },
-    {
-      args: projects('slow', 'slow-mocks', 'sim'),
-      workers: 1,
-      nice: 5,
-      next: { args: projects('sql'), workers: 1, nice: 0 },
-    },
+    { args: projects('slow', 'slow-mocks', 'sim'), workers: 1, nice: 5 },
   ],
 };
 
@@ -53,19 +45,18 @@ const laterOutput: string[] = [];
 const suite = (['full', 'gated'] as const).find((name) => process.argv.includes(`--${name}`));
 const given = process.argv.slice(2).filter((arg) => arg !== `--${suite}`);
 const isWhole = given.every((arg) => arg === '-u' || arg === '--update');
-const runs = isWhole ? SUITES[suite ?? 'quick'] : [{ args: [] }];
-const counts = (await Promise.all(runs.map((it, at) => run(it, `${at}`)))).flat();
+const counts = await Promise.all((isWhole ? SUITES[suite ?? 'quick'] : [{ args: [] }]).map(run));
 rmSync(directory, { recursive: true, force: true });
 process.exitCode = counts.some(({ failed }) => failed > 0) ? 1 : 0;
 process.stdout.write(`${laterOutput.join('')}${describeCounts(counts)}\n`);
 
-async function run({ args, workers, nice, next }: Run, name: string): Promise<Counts[]> {
+async function run({ args, workers, nice }: Run, index: number): Promise<Counts> {
   const words = [...given, ...args];
   const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
   const isCovered = has(/^--(coverage|mode=\w+-coverage)/);
   // Ignore RAFTD_SEED, because the coverage thresholds hold only for the tests' default seeds.
   const seed = isCovered && { RAFTD_SEED: undefined };
-  const report = join(directory, `${name}.json`);
+  const report = join(directory, `${index}.json`);
   if (!isCovered) words.push('--mode=build');
   if (process.env['RAFTD_SOAK']) words.push('--reporter=verbose', '--disableConsoleIntercept');
   if (!has(/^--reporter/)) words.push('--reporter=default');
@@ -88,5 +79,5 @@ async function run({ args, workers, nice, next }: Run, name: string): Promise<Co
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (text: string) => laterOutput.push(text));
   const [code] = (await once(child, 'close')) as [number | null];
-  return [readCounts(report, code), ...(next ? await run(next, `${name}-next`) : [])];
+  return readCounts(report, code);
 }
