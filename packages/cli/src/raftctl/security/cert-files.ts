@@ -244,7 +244,7 @@ function write(files: readonly NewFile[], directory: string, argument: string): 
   return files.map(({ path }) => path);
 }
 
-/** Under root, the new file gets the owner and group of the old one, so that a node can read its key. */
+/** Under root, the new file gets the owner and group of the old one, so a node can read it. */
 function writeReplacement(path: string, suffix: string, text: string, mode: number): void {
   const old = lstatSync(path, { throwIfNoEntry: false });
   const descriptor = openSync(path + suffix, 'wx', mode);
