@@ -209,6 +209,7 @@ const OPERATIONS: Record<string, Record<string, Action>> = {
       for (const host of hosts.values())
         host.edit(CONFIG, (text) => text.replace(/^peers: .*/m, `peers: ${site.peers}`));
     },
+    'a new URL from `raftctl app url NAME`': ignore,
     '`RAFTD_ENDPOINTS` of your workers and your own shell': ({ site }) => {
       site.configureWorker({ RAFTD_ENDPOINTS: site.addresses.join() });
       site.definitions.push(`export RAFTD_ENDPOINTS=${site.addresses.join()}`);

@@ -78,6 +78,7 @@ test.each([
   for (const algorithm of KEYS) {
     const { cert } = ssl.issue('', { by, subject, algorithm, extensions: SERVER });
     const fields = new X509Certificate(cert).toLegacyObject();
-    expect(remoteOf('', fields, () => false)).toEqual({ address: '', ...identity });
+    const issuedMs = 'user' in identity ? Date.parse(fields.valid_from) : undefined;
+    expect(remoteOf('', fields, () => false)).toEqual({ address: '', ...identity, issuedMs });
   }
 });

@@ -73,6 +73,8 @@ const hasFailedTick = ({ result, willRetry }: JobRun): boolean =>
 /** The record's `failure` once `run` has replaced its last run. */
 export function failureAfter({ last, failure }: JobRecord, run: JobRun): JobRecord['failure'] {
   if (hasFailedTick(run)) return undefined;
-  if (last === undefined || !hasFailedTick(last)) return failure;
-  return { scheduledAtMs: last.scheduledAtMs, error: last.error };
+  const isLastFailed = last !== undefined && hasFailedTick(last);
+  const latest = isLastFailed ? { scheduledAtMs: last.scheduledAtMs, error: last.error } : failure;
+  const isRepaired = run.result === 'succeeded' && run.scheduledAtMs === latest?.scheduledAtMs;
+  return isRepaired ? undefined : latest;
 }
