@@ -6,7 +6,7 @@ import {
   type ReplyBody,
   TransientMap,
 } from '@raftd/protocol';
-import { QueueSet } from '@raftd/queues';
+import type { QueueSet } from '@raftd/queues';
 import type { CoreOptions } from '../core/core-options.js';
 import { isCongestion, isRetried } from '../base/error-classes.js';
 import { type Attempt, RaftdError } from '../base/errors.js';
@@ -44,6 +44,7 @@ import { pendingReleases } from './pending-releases.js';
 import type { Router } from './router.js';
 import { SeenRevision } from './seen-revision.js';
 import { Sessions } from './sessions.js';
+import { WaitingCalls } from './waiting-calls.js';
 import { WriteQueue } from './write-queue.js';
 import { withJoinedDeletes } from '../namespace/inward.js';
 import { fullCommand } from '../namespace/outward.js';
@@ -76,12 +77,7 @@ export class Requests implements CallOwner, CallSender {
   /** The calls that have not settled, by request id. */
   readonly #live = new TransientMap<Call>();
   #liveBytes = 0;
-  /** The calls that wait for a connection, apart from writes. */
-  readonly #waiting = {
-    renewal: new QueueSet<Call>(),
-    leader: new QueueSet<Call>(),
-    any: new QueueSet<Call>(),
-  };
+  readonly #waiting = new WaitingCalls();
   readonly #writes: WriteQueue;
   /** Set during the back-off after a leader has refused a write. */
   #areWritesPaused = false;
@@ -126,13 +122,7 @@ export class Requests implements CallOwner, CallSender {
 
   /** Whether any call is waiting to be sent. */
   get waiting(): boolean {
-    return this.#writes.hasUnsent || this.#othersWaiting > 0;
-  }
-
-  /** The number of calls that wait to be sent, apart from those in `#writes`. */
-  get #othersWaiting(): number {
-    const { renewal, leader, any } = this.#waiting;
-    return renewal.size + leader.size + any.size;
+    return this.#writes.hasUnsent || this.#waiting.size > 0;
   }
 
   /** Whether any call is waiting for its answer. */
@@ -331,7 +321,7 @@ export class Requests implements CallOwner, CallSender {
     if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
     const delayed = call.createsLease ? this.#throttle.delayed.size : 0;
-    if (this.#othersWaiting + this.#writes.waitingCount + delayed >= waitingMax)
+    if (this.#waiting.size + this.#writes.waitingCount + delayed >= waitingMax)
       return { reason: tooMany('waiting calls', waitingMax) };
     if (this.#liveBytes + call.bytes > pendingBytesMax) {
       return { reason: tooMany('pending bytes', pendingBytesMax) };
@@ -339,17 +329,12 @@ export class Requests implements CallOwner, CallSender {
     return undefined;
   }
 
-  #queueOf(call: Call): QueueSet<Call> {
-    if (call.renews) return this.#waiting.renewal;
-    return call.stale ? this.#waiting.any : this.#waiting.leader;
-  }
-
   #enqueue(call: Call): void {
     if (call.isOrdered) {
       this.#writes.add(call);
       this.#flushWrites();
     } else if (this.#sendUnordered(call)) return;
-    else this.#queueOf(call).add(call);
+    else this.#waiting.queueOf(call).add(call);
     if (this.#router.leader() === undefined) this.#router.ensureConnected();
   }
 
@@ -517,7 +502,7 @@ export class Requests implements CallOwner, CallSender {
     }
     if (call.isOrdered) this.#writes.failed();
     if ((from.ready && call.stale) || isCongestion(code)) return this.#pauseThenWait(call);
-    if (!call.isOrdered) this.#queueOf(call).add(call);
+    if (!call.isOrdered) this.#waiting.queueOf(call).add(call);
     this.#schedulePump();
   }
 
@@ -543,7 +528,7 @@ export class Requests implements CallOwner, CallSender {
     const delayMs = backOffMs(Math.min(call.attempts.length, stepsMax), this.#ports.random);
     const again = (): void => {
       if (call.isOrdered) this.#areWritesPaused = false;
-      else if (!call.settled) this.#queueOf(call).add(call);
+      else if (!call.settled) this.#waiting.queueOf(call).add(call);
       this.pump();
     };
     // This timer need not keep the process alive, because the call's deadline does.
@@ -593,7 +578,7 @@ export class Requests implements CallOwner, CallSender {
       this.#liveBytes -= call.bytes;
       this.#sweepOf(call).settled();
     }
-    this.#queueOf(call).delete(call);
+    this.#waiting.queueOf(call).delete(call);
     this.#writes.delete(call);
     this.#throttle.delayed.delete(call);
     if (call.createsLease) this.#options.load.unreserve(call.requestId);
