@@ -3,7 +3,7 @@ const MAX_WARNED_NAMES = 10;
 
 const warned = new Map<string, Set<string>>();
 
-/** Emits a process warning. See "Warnings" in docs/reference/fencing.md. */
+/** Emits a process warning. See "Guards" in docs/reference/warnings.md. */
 export function warn(code: `RAFTD_${string}`, message: string): void {
   process.emitWarning(`${message}.`, { type: 'RaftdWarning', code });
 }
