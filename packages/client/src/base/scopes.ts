@@ -39,6 +39,17 @@ const FREED: Scope = {
   origin: { process: {}, addresses: [], clusterId: () => undefined },
 };
 
+/** A class, for the reason in `calls/sent-command.ts`. */
+class OwnScope implements Scope {
+  readonly holder: Holder;
+  readonly origin: Origin;
+
+  constructor(holder: Holder, origin: Origin) {
+    this.holder = holder;
+    this.origin = origin;
+  }
+}
+
 class WeakScope implements Scope {
   readonly #scope: WeakRef<Scope>;
 
@@ -98,7 +109,7 @@ export function runAsHolder<T>(
   holders: readonly Holder[],
   body: () => T,
 ): T {
-  const own = holders.map((holder) => ({ holder, origin }));
+  const own = holders.map((holder) => new OwnScope(holder, origin));
   grant.scopes = own;
   return scopes.run(heldScopes().concat(own), body);
 }

@@ -43,6 +43,7 @@ import {
 import { pendingReleases } from './pending-releases.js';
 import type { Router } from './router.js';
 import { SeenRevision } from './seen-revision.js';
+import { SentCommand, SentPlace, SentRequest, SentStamp } from './sent-command.js';
 import { Sessions } from './sessions.js';
 import { WaitingCalls } from './waiting-calls.js';
 import { WriteQueue } from './write-queue.js';
@@ -418,20 +419,19 @@ export class Requests implements CallOwner, CallSender {
     if (body.type !== 'command' || session === undefined) return;
     const { lane } = body;
     const otherSession = this.#sessions.ids[lane === 'data' ? 'control' : 'data'];
-    const place = after === undefined ? undefined : { after, otherSession };
+    const place = after === undefined ? undefined : new SentPlace(after, otherSession);
     if (call.repeatCommand(place)) return void this.#send(call, connection);
-    const { id, openedAtMs } = session;
-    const stamp = { session: id, openedAtMs, sequence, mark: this.#writes.lowestUnanswered };
+    const stamp = new SentStamp(session, sequence, this.#writes.lowestUnanswered);
     try {
       const { prefix } = this.#options;
       const command = prefix ? fullCommand(prefix, body.command) : body.command;
       const payload = encodeClientCommand(stamp, command);
       const tooLarge = sizeError(payload.length);
       if (tooLarge !== undefined) throw tooLarge;
-      const logged = { stamp, command };
+      const logged = new SentCommand(stamp, command);
       // The clock is read before sending, so that a lease deadline that uses it is not too late.
       const now = this.#ports.time.now();
-      call.encode({ type: 'command', requestId, payload, logged, place }, connection, now);
+      call.encode(new SentRequest(requestId, payload, logged, place), connection, now);
     } catch (error) {
       // An encoding error must not affect the other calls in this batch.
       return this.#fail(call, error);

@@ -10,24 +10,23 @@ import { mismatch, RaftdError } from '../base/errors.js';
 import { traceRefusal } from '../telemetry/tracing.js';
 import type { AdministrationRequest, CallBody } from './call-body.js';
 import type { AdministrationAnswer, Answer, CallOptions, SubmitOptions } from './call.js';
+import { CommandBody } from './sent-command.js';
 
 /** Sends calls to the cluster. Implemented by `Requests`. */
 export interface CallSender {
   submit(body: CallBody, options: SubmitOptions): Promise<Answer>;
 }
 
-export type CommandBody = Extract<CallBody, { readonly type: 'command' }>;
-
 type Of<Answers extends Answer, T> = Extract<Answers, { readonly type: T }>;
 
 /** Wraps a command for the `data` session, which carries key writes. */
 export function dataCommand(asked: ClientCommand): CommandBody {
-  return { type: 'command', lane: 'data', command: asked };
+  return new CommandBody('data', asked);
 }
 
 /** Wraps a command for the `control` session, which carries lease and election commands. */
 export function controlCommand(asked: ClientCommand): CommandBody {
-  return { type: 'command', lane: 'control', command: asked };
+  return new CommandBody('control', asked);
 }
 
 /** Sends a command, and throws unless its result has the expected type. */

@@ -1,4 +1,11 @@
-import type { CampaignState, ClientCommand, LeaderRecord, Revision } from '@raftd/protocol';
+import type {
+  CampaignId,
+  CampaignState,
+  ClientCommand,
+  LeaderRecord,
+  LeaseId,
+  Revision,
+} from '@raftd/protocol';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
 import type { HeldLease } from '../leases/held-lease.js';
@@ -19,6 +26,19 @@ export interface Claimed {
   readonly lease: HeldLease;
 }
 
+/** A class, for the reason in `sent-command.ts`. */
+class ClaimName implements CandidacyName {
+  readonly election: string;
+  readonly lease: LeaseId;
+  readonly campaignId: CampaignId;
+
+  constructor({ election, lease, campaignId }: CandidacyName) {
+    this.election = election;
+    this.lease = lease;
+    this.campaignId = campaignId;
+  }
+}
+
 /**
  * What one attempt to campaign has put in the cluster: a campaign, and usually a lease of its own.
  * Whether the attempt failed, or won and was then lost or resigned, `end()` is the only way to
@@ -30,9 +50,9 @@ export abstract class Claim {
   protected readonly core: LeaseContext;
   #isCleaningUp = false;
 
-  constructor(core: LeaseContext, { election, lease, campaignId }: CandidacyName) {
+  constructor(core: LeaseContext, name: CandidacyName) {
     this.core = core;
-    this.name = { election, lease, campaignId };
+    this.name = new ClaimName(name);
   }
 
   /** Resolves with undefined if the campaign started, but the cluster no longer has its reply. */

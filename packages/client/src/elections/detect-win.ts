@@ -1,11 +1,4 @@
-import type {
-  CampaignId,
-  Changes,
-  EndReason,
-  FencingToken,
-  LiveGrant,
-  Revision,
-} from '@raftd/protocol';
+import type { Changes, EndReason, FencingToken, LiveGrant, Revision } from '@raftd/protocol';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import { query } from '../calls/typed-calls.js';
 import type { LeaseContext } from '../core/contexts.js';
@@ -13,19 +6,10 @@ import { type LossReason, RaftdError } from '../base/errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Cancel } from '../base/ports.js';
 import { WatchStream } from '../watches/watch-stream.js';
+import type { CampaignTerms } from './campaign-terms.js';
 import type { CampaignStatus, Claim, Claimed } from './claim.js';
-import { Grant, type SuspectPolicy } from './grant.js';
-
-export interface CandidacyFacts {
-  readonly election: string;
-  readonly candidate: string;
-  readonly campaignId: CampaignId;
-  readonly metadata: Uint8Array;
-  readonly shared: boolean;
-  readonly onSuspect: SuspectPolicy;
-  /** See `CampaignOptions.calmMs`. */
-  readonly calmMs: number;
-}
+import { GrantFacts } from './grant-parts.js';
+import { Grant } from './grant.js';
 
 /**
  * The backoff for reopening a failed watch. In the meantime, the client still learns of a win from
@@ -48,11 +32,11 @@ type OnQueued = (position?: number) => void;
  */
 export class Candidacy {
   readonly #core: LeaseContext;
-  readonly #facts: CandidacyFacts;
   readonly #lease: HeldLease;
   readonly #claim: Claim;
   /** Cleared once the campaign is granted, to free the state that was needed only for waiting. */
   #onQueued: OnQueued | undefined;
+  #terms: CampaignTerms | undefined;
   #unlisten: Cancel | undefined;
   #resolve!: (grant: Grant) => void;
   #reject!: (error: unknown) => void;
@@ -70,11 +54,11 @@ export class Candidacy {
   #grant: Grant | undefined;
   #isOver = false;
 
-  constructor(core: LeaseContext, facts: CandidacyFacts, claimed: Claimed, onQueued: OnQueued) {
+  constructor(core: LeaseContext, terms: CampaignTerms, claimed: Claimed, onQueued: OnQueued) {
     const { lease, claim } = claimed;
     this.#claim = claim;
     this.#core = core;
-    this.#facts = facts;
+    this.#terms = terms;
     this.#lease = lease;
     this.#onQueued = onQueued;
     this.#unlisten = lease.listen({
@@ -125,7 +109,7 @@ export class Candidacy {
   #follow(fromRevision: Revision | undefined): void {
     const hasFailed = this.#isOver && this.#grant === undefined;
     if (hasFailed || this.#stream !== undefined) return;
-    const { election, campaignId } = this.#facts;
+    const { election, campaignId } = this.#claim.name;
     const target = { type: 'campaign', election, campaignId } as const;
     this.#stream = new WatchStream(this.#core, target, fromRevision, {
       onChanges: (changes) => this.#onChanges(changes),
@@ -161,7 +145,7 @@ export class Candidacy {
     // If the campaign has already won, only reopen the watch. No query is needed, because lease
     // renewal replies report whether the leadership is still held.
     if (this.#isOver) return this.#follow(undefined);
-    const { election, campaignId } = this.#facts;
+    const { election, campaignId } = this.#claim.name;
     const asked = { type: 'campaign-show', election, campaignId } as const;
     query(this.#core.requests, 'campaign-show', asked, {}).then(
       ({ state, revision }) => this.#onState(state, revision),
@@ -175,7 +159,7 @@ export class Candidacy {
   }
 
   #onChanges({ revision, events }: Changes): void {
-    const { campaignId } = this.#facts;
+    const { campaignId } = this.#claim.name;
     for (const event of events) {
       if (this.#grant !== undefined) this.#grant.onWatchEvent(event);
       else if (this.#isOver) return;
@@ -188,7 +172,7 @@ export class Candidacy {
   }
 
   #onGrants(grants: readonly LiveGrant[]): void {
-    const mine = grants.find((live) => live.campaignId === this.#facts.campaignId);
+    const mine = grants.find((live) => live.campaignId === this.#claim.name.campaignId);
     if (mine !== undefined) this.#win(mine.token, undefined, mine.ending);
   }
 
@@ -199,7 +183,7 @@ export class Candidacy {
       case 'lease-revoked':
         return this.#failAsLost('revoked');
       case 'user': {
-        const { campaignId } = this.#facts;
+        const { campaignId } = this.#claim.name;
         const message = `campaign ${campaignId} was withdrawn`;
         return this.fail(
           new RaftdError('CAMPAIGN_WITHDRAWN', message, { details: { campaignId } }),
@@ -217,14 +201,15 @@ export class Candidacy {
   }
 
   #failAsLost(reason: 'expired' | 'revoked'): void {
-    const { election } = this.#facts;
+    const { election } = this.#claim.name;
     const message = `this campaign is no longer queued in ${election}`;
     this.fail(new RaftdError('LEASE_LOST', message, { details: { election, reason } }));
   }
 
   /** Resolves `outcome` with a new `Grant`, unless it is too late to start work. */
   #win(token: FencingToken, revision: Revision | undefined, ending: boolean): void {
-    if (this.#isOver) return;
+    const terms = this.#terms;
+    if (this.#isOver || terms === undefined) return;
     // The campaign won, but it is too late to start work if the leadership is already being revoked
     // or its lease has run out (K-052, K-054).
     if (ending) return this.#failAsLost('revoked');
@@ -234,8 +219,9 @@ export class Candidacy {
     this.#unlisten?.();
     this.#unlisten = undefined;
     this.#onQueued = undefined;
-    const { election, candidate, campaignId, metadata, shared, onSuspect, calmMs } = this.#facts;
-    const facts = { election, candidate, campaignId, token, metadata, shared };
+    this.#terms = undefined;
+    const { onSuspect, calmMs } = terms;
+    const facts = new GrantFacts(terms, this.#claim.name.campaignId, token);
     const stopWatch = (): void => this.#unfollow();
     const options = { claim: this.#claim, onSuspect, calmMs, stopWatch };
     this.#grant = new Grant(this.#core, facts, this.#lease, options);

@@ -37,22 +37,65 @@ export interface LeadershipGuard {
   txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
 }
 
-export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): LeadershipGuard {
-  const isThisGrant = (handle: object): boolean =>
-    'guard' in handle && toGuards({ guard: handle }).some((it) => it.token === grant.facts.token);
+type Write<T> = (options: PutOptions) => Promise<T>;
+
+/** Its members are fields, so that a program can pass them on without the guard. */
+export class GrantGuard implements LeadershipGuard {
+  readonly #core: LeaseContext;
+  readonly #grant: Grant;
+  readonly #view: GrantView;
+
+  constructor(core: LeaseContext, grant: Grant, view: GrantView) {
+    this.#core = core;
+    this.#grant = grant;
+    this.#view = view;
+  }
+
+  readonly put: LeadershipGuard['put'] = (...args) => {
+    const [key, value, options = {}] = args;
+    const write: Write<PutResult> = (all) => put(this.#core, key, value, all);
+    return rejectExtra(args, 3) ?? this.#watched(this.#run(options, write));
+  };
+
+  readonly delete: LeadershipGuard['delete'] = (...args) => {
+    const [key, options = {}] = args;
+    const write: Write<DeleteResult> = (all) => deleteKey(this.#core, key, all);
+    return rejectExtra(args, 2) ?? this.#watched(this.#run(options, write));
+  };
+
+  readonly deleteRange: LeadershipGuard['deleteRange'] = (...args) => {
+    const [range, options = {}] = args;
+    const write: Write<DeleteRangeResult> = (all) => deleteRange(this.#core, range, all);
+    return rejectExtra(args, 2) ?? this.#watched(this.#run(options, write, () => [range]));
+  };
+
+  readonly txn: LeadershipGuard['txn'] = (...args) => {
+    const [asked, options = {}] = args;
+    const write: Write<TxnResult> = (all) => txn(this.#core, asked, all);
+    const run = (): Promise<TxnResult> => this.#run(options, write, () => guardSourcesOf(asked));
+    return rejectExtra(args, 2) ?? (isOwn(asked) ? run() : this.#watched(run()));
+  };
+
+  /** Lets a job's attempt wait for the write. */
+  #watched<T>(writing: Promise<T>): Promise<T> {
+    const watcher = this.#view.onWrite ? this.#view : runningAttempt.getStore();
+    return watcher?.onWrite?.(writing) ?? writing;
+  }
+
   /**
    * Runs a write with this grant's token. `sources` returns the write's other arguments, which may
    * name further tokens to check.
    */
-  async function run<T>(
+  async #run<T>(
     options: PutOptions,
-    write: (all: PutOptions) => Promise<T>,
+    write: Write<T>,
     sources: () => readonly object[] = () => [],
   ): Promise<T> {
+    const [core, grant, view] = [this.#core, this.#grant, this.#view];
     checkKind(options);
     const { election, token } = grant.facts;
     // The grant itself adds nothing as options. Any other handle would be dropped.
-    if (isHandle(options) && !isThisGrant(options))
+    if (isHandle(options) && !hasToken(options, token))
       throw invalidArgument(
         'options',
         'must not be a handle; pass { lease }, { guard } or { signal }',
@@ -81,23 +124,8 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
       throw error;
     }
   }
-  const guarded: typeof run = (...args) =>
-    (view.onWrite ? view : runningAttempt.getStore())?.onWrite?.(run(...args)) ?? run(...args);
-  return {
-    put(key, value, options = {}) {
-      return rejectExtra(arguments, 3) ?? guarded(options, (all) => put(core, key, value, all));
-    },
-    delete(key, options = {}) {
-      return rejectExtra(arguments, 2) ?? guarded(options, (all) => deleteKey(core, key, all));
-    },
-    deleteRange(range, options = {}) {
-      const write = (all: PutOptions): Promise<DeleteRangeResult> => deleteRange(core, range, all);
-      return rejectExtra(arguments, 2) ?? guarded(options, write, () => [range]);
-    },
-    txn(asked, options = {}) {
-      const write = (all: PutOptions): Promise<TxnResult> => txn(core, asked, all);
-      const start = isOwn(asked) ? run : guarded;
-      return rejectExtra(arguments, 2) ?? start(options, write, () => guardSourcesOf(asked));
-    },
-  };
+}
+
+function hasToken(handle: object, token: bigint): boolean {
+  return 'guard' in handle && toGuards({ guard: handle }).some((it) => it.token === token);
 }

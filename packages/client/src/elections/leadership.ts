@@ -12,10 +12,10 @@ import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { currentHolder } from '../base/scopes.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
-import { guardOf, type LeadershipGuard } from './leadership-guard.js';
+import { GrantGuard, type LeadershipGuard } from './leadership-guard.js';
 import type { LeadershipState } from './leadership-state.js';
 import { type Progress, resume } from './checkpoint.js';
-import { viewOf } from './grant-for-guards.js';
+import { GrantForGuards } from './grant-for-guards.js';
 
 export interface LeadershipEvents {
   /** Emitted with the new state on each change. */
@@ -34,9 +34,9 @@ export class Leadership {
   constructor(core: LeaseContext, grant: Grant) {
     this.#core = core;
     this.#grant = grant;
-    const view = viewOf(core, grant);
+    const view = new GrantForGuards(core, grant);
     Object.defineProperty(this, GRANT_VIEW, { value: view });
-    this.guard = guardOf(core, grant, view);
+    this.guard = new GrantGuard(core, grant, view);
   }
 
   /** The name of the election or lock. */

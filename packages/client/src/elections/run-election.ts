@@ -22,7 +22,7 @@ import {
   isLeaseUnusable,
   pauseAfter,
 } from './campaign.js';
-import { viewOf } from './grant-for-guards.js';
+import { GrantForGuards } from './grant-for-guards.js';
 import type { Grant } from './grant.js';
 import { LeaderHandOver } from './hand-over.js';
 import { Leadership } from './leadership.js';
@@ -165,9 +165,7 @@ async function lead(
     await (isOwn(body) ? call() : afterRaise(leadership, last));
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
-    await viewOf(core, grant)
-      .successor()
-      .catch(() => undefined);
+    await new GrantForGuards(core, grant).successor().catch(() => undefined);
     throw error;
   }
 }

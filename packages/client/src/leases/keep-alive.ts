@@ -1,6 +1,7 @@
 import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
 import { QueueMap } from '@raftd/queues';
 import { backOffMs } from '../calls/back-off.js';
+import { SentRenewal } from '../calls/sent-command.js';
 import type { CallBody } from '../calls/call-body.js';
 import type { Answer, Call, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
@@ -260,7 +261,7 @@ export class KeepAlive implements Renewals {
   }
 
   #sendPart(round: Round, leases: readonly HeldLease[], timeoutMs: number): void {
-    const renewals = leases.map((lease) => ({ lease: lease.id, attempt: lease.nextAttempt() }));
+    const renewals = leases.map((lease) => new SentRenewal(lease.id, lease.nextAttempt()));
     const command = forLeases({ type: 'lease-renew', renewals }, leases);
     const body = { type: 'command', lane: 'control', command } as const;
     const call = this.#path.start(body, {
