@@ -1,4 +1,5 @@
-import { parse, type ValueNode } from '@humanwhocodes/momoa';
+import { createRequire } from 'node:module';
+import type * as Momoa from '@humanwhocodes/momoa';
 
 /** Decodes UTF-8, and drops a byte order mark. Undefined if invalid. */
 export function decodeText(bytes: Buffer): string | undefined {
@@ -23,6 +24,8 @@ export interface ParsedDocument {
 /** @throws {SyntaxError} with the line and the cause, which `JSON.parse` alone does not give. */
 export function parseJson(text: string): ParsedDocument {
   if (text.trim() === '') throw new SyntaxError('the input is empty');
+  // A node without a config file does not need this library, which takes memory.
+  const { parse } = createRequire(import.meta.url)('@humanwhocodes/momoa') as typeof Momoa;
   try {
     const repeated = [...repeatedKeys(parse(text).body)];
     return { value: JSON.parse(text), repeated };
@@ -32,7 +35,7 @@ export function parseJson(text: string): ParsedDocument {
   }
 }
 
-function* repeatedKeys(node: ValueNode): Generator<RepeatedKey, void> {
+function* repeatedKeys(node: Momoa.ValueNode): Generator<RepeatedKey, void> {
   if (node.type === 'Array') for (const { value } of node.elements) yield* repeatedKeys(value);
   if (node.type !== 'Object') return;
   const seen = new Set<string>();

@@ -66,6 +66,8 @@ export interface LevelStorageOptions {
 export interface OpenStorage {
   readonly store: LogStore;
   readonly loaded: LoadedStore;
+  /** The size of the snapshot's file, if there is one. */
+  readonly snapshotBytes?: number | undefined;
 }
 
 const WRITE_BUFFER_BYTES = 64 * 1024 * 1024;
@@ -181,6 +183,7 @@ async function openLocked(
   const parts = { database, mark, snapshots, history, space, runs, compacted, start, seal };
   return {
     store: new LevelStore(parts),
+    snapshotBytes: begun?.file.bytes,
     loaded: {
       incarnation,
       cluster,

@@ -1,5 +1,5 @@
-import { type Client, type ConnectOptions, RaftdError } from '@raftd/client';
-import { connectReporting } from '@raftd/client/internal';
+import type { Client, ConnectOptions } from '@raftd/client';
+import { RaftdError } from '@raftd/client/internal/errors';
 import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from './credential-variables.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import type { RaftdSettings } from '../settings/settings.js';
@@ -8,10 +8,12 @@ import type { RaftdSettings } from '../settings/settings.js';
  * Connects to the cluster as a client. If this node uses TLS, it presents its own certificate and
  * first rewrites each `ws://` endpoint to `wss://`.
  */
-function connectNode(
+async function connectNode(
   { endpoints, settings, certificates }: Cluster,
   asked: ConnectOptions = {},
 ): Promise<Client> {
+  // Most nodes never need the client, which takes memory.
+  const { connectReporting } = await import('@raftd/client/internal');
   // An embedded node must not use its service's RAFTD_URL.
   const options = { ...asked, namespace: '/' };
   // The node's own rules decide what to do about another cluster among its peers.

@@ -1,7 +1,8 @@
 // A node that has joined a cluster, but that the leader has never reached. It has an identity and
 // no log, so it knows no members, and must ask the cluster about itself as a client.
 
-import { type Client, type MemberList, RaftdError } from '@raftd/client';
+import type { Client, MemberList } from '@raftd/client';
+import { RaftdError } from '@raftd/client/internal/errors';
 import { type Logger, NodeFault, type Server } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
