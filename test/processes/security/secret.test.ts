@@ -229,6 +229,17 @@ test('"secret replace" refuses a secret that it cannot rewrite', async () => {
   }
 });
 
+test('a secret that has just replaced another lets no empty node form a cluster', async () => {
+  await using cluster = await start(1);
+  const RAFTD_SECRET_FILE = saved(read(SECRET));
+  await raftctl(addressesOf(cluster), 'secret replace', { RAFTD_SECRET_FILE });
+  const [, next] = read(RAFTD_SECRET_FILE).split('# The next secret:\n');
+  const flags = ['--check-config', '--advertise', '192.0.2.1:7400', '--data-dir', scratch + '/new'];
+  const check = async (file) => (await run('raftd', [...flags, '--secret-file', file])).stdout;
+  expect(await check(saved(next))).toContain('has replaced another');
+  expect(await check(SECRET)).not.toContain('has replaced another');
+});
+
 test.runIf(process.geteuid?.() === 0)('a replaced secret keeps its group', async () => {
   await using cluster = await start(1);
   const file = saved(read(SECRET));

@@ -32,16 +32,18 @@ const CA_DAYS = 3_650;
 /** RFC 5280 reserves this date for certificates that do not expire. */
 const NEVER = new Date('9999-12-31T23:59:59Z');
 
-/** With `Infinity` days, it is valid whatever a clock says. */
-export async function createAuthority(days: number = CA_DAYS): Promise<KeyPair> {
+/** What a CA is made for. That of a secret is valid whatever a clock says. */
+type AuthorityUse = 'files' | 'first-secret' | 'next-secret';
+
+export async function createAuthority(use: AuthorityUse): Promise<KeyPair> {
   const keys = await newKeys();
-  // A CA that is valid at any time has its date in its name, for `caAgeMs`.
-  const made = days === Infinity ? ` of ${new Date(Date.now()).toISOString()}` : '';
+  // `caAgeMs` reads this date. Without it, a secret never lets empty nodes form a cluster.
+  const made = use === 'first-secret' ? ` of ${new Date(Date.now()).toISOString()}` : '';
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     // The name has a random suffix, because two CAs are trusted during a rotation and their names
     // must differ.
     name: [{ CN: [`${CA_NAME} ${randomBytes(4).toString('hex')}${made}`] }],
-    ...validity(days),
+    ...validity(use === 'files' ? CA_DAYS : Infinity),
     keys,
     signingAlgorithm: ALGORITHM,
     extensions: [

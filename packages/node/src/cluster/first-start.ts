@@ -34,7 +34,7 @@ export async function firstStartOf(
   if (Math.abs(ageMs) < NEW_CA_MS) return { allowedBy: 'new-ca' };
   // A clock that is far behind must not make an old secret look new.
   if (ageMs < 0) return { refusal: 'its secret is dated more than a day ahead (check the clocks)' };
-  return { refusal: 'its secret or CA is more than a day old' };
+  return { refusal: 'its secret or CA is more than a day old, or has replaced another' };
 }
 
 /** The error of a node that has no data, may form no cluster, and knows no other node. */

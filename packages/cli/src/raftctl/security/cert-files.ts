@@ -61,14 +61,14 @@ interface NewFile {
 export async function createSecret(file: string): Promise<string[]> {
   const path = intendedPath(file);
   if (['', '-'].includes(path)) throw usage('name a file for the secret, such as raftd.secret');
-  const files = secretFiles(path, await newSecret());
+  const files = secretFiles(path, await newSecret('first-secret'));
   assertReplaceable(files, dirname(path), 'choose another name');
   return write(files, dirname(path), 'FILE');
 }
 
 /** The text of a new secret. */
-export async function newSecret(): Promise<string> {
-  const ca = await createAuthority(Infinity);
+export async function newSecret(use: 'first-secret' | 'next-secret'): Promise<string> {
+  const ca = await createAuthority(use);
   const admin = await (await Authority.from(ca)).issue({ name: 'admin' }, Infinity);
   return admin.crt + admin.key + ca.crt + ca.key;
 }
@@ -97,7 +97,7 @@ function secretFiles(path: string, text: string): readonly NewFile[] {
 export async function init(options: InitOptions): Promise<string[]> {
   const { peers, host = [], days } = options;
   const nodes = parsePeers(peers).map(({ id, address }) => node(id, [address, ...host]));
-  const ca = await createAuthority();
+  const ca = await createAuthority('files');
   const authority = await Authority.from(ca);
   const pairs = new Map([['ca', ca]]);
   for (const subject of [...nodes, { name: 'admin' }]) {

@@ -63,7 +63,7 @@ function replace(globals: GlobalOptions, isForced: boolean): Promise<void> {
   if (!isFile) throw new ExitError(EXIT.usage, '--secret-file must be a path, not the text');
   return withSession(globals, async ({ client, output, signal }) => {
     const { newSecret, overwriteSecret } = await import('./cert-files.js');
-    const replaced = await nextStage(text, newSecret);
+    const replaced = await nextStage(text, () => newSecret('next-secret'));
     // A node needs a moment to load a file that has just been installed.
     const deadlineMs = performance.now() + globals.timeoutMs;
     let nodes = await secretsOfNodes(client, globals);
