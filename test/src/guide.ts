@@ -51,6 +51,6 @@ export async function followGuide(page: string, directory: string, prelude: stri
 
 /** The pages in docs/ whose commands guide-programs.test.ts runs. */
 export const PROGRAM_GUIDES: readonly string[] = [
-  ...['locks', 'ttl', 'accounts', 'jobs', 'client', 'elections', 'shards', 'checkpoints', 'keys'],
-  ...['tracing', 'fencing', 'testing', 'migrating', 'examples', 'from-cron', 'outbox', 'tenants'],
+  ...['tutorial', 'failed-ticks', 'locks', 'accounts', 'jobs', 'elections', 'shards', 'keys'],
+  ...['checkpoints', 'tracing', 'testing', 'from-cron', 'outbox', 'tenants'],
 ].map((name) => `guides/${name}`);

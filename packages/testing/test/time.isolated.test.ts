@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { startTestCluster, type TestCluster, withTestCluster } from '../src/index.js';
@@ -122,12 +121,4 @@ test('the cluster runs beside fake timers', async () => {
     await cluster.advance(5_000);
     expect((await client.get('key'))?.valueText).toBe('value');
   });
-});
-
-test('the example in the manual is the one that is run', () => {
-  const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-  const example = read('example.test.ts')
-    .replace('@raftd/client', 'raftd')
-    .replace('@raftd', 'raftd');
-  expect(read('../../../docs/guides/testing.md')).toContain(example);
 });

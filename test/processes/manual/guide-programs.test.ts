@@ -52,20 +52,23 @@ const PACKAGES = [
 ];
 
 const [NODE_TEST, OTHER_RUNNERS] = docsPage('guides/testing').split('## With Jest\n');
+const { 'guides/failed-ticks': NEXT_PAGE, ...OTHER_GUIDES } = Object.fromEntries(
+  PROGRAM_GUIDES.map((name) => [name, docsPage(name)]),
+);
 
 const FOLLOWED = {
-  ...Object.fromEntries(PROGRAM_GUIDES.map((name) => [name, docsPage(name)])),
+  ...OTHER_GUIDES,
+  'guides/tutorial': docsPage('guides/tutorial') + NEXT_PAGE,
+  'guides/tracing':
+    docsPage('guides/tracing') + readFileSync(new URL('tracing-run.md', import.meta.url), 'utf8'),
   'guides/testing': NODE_TEST,
   // readme.test.ts covers the commands in `sh` blocks.
   README: README.replace(/^```sh\n.*?^```$/gms, ''),
 };
 
 /** The programs that no `console` block runs. Each has its own test below. */
-const [TUTORIAL] = codeOf(docsPage('guides/tutorial'));
 const [EMBEDDED, AUTO_REJOIN, OWN_CA] = codeOf(docsPage('operations/embedding'));
 const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('guides/develop-locally'));
-const [VITEST] = codeOf(docsPage('guides/testing', 'With Vitest'));
-const [MEMORY] = codeOf(docsPage('guides/fencing-stores', 'Memory'));
 
 /** The saved files of a page that a command names, or that another saved file imports. */
 function usedFiles(page) {
@@ -78,20 +81,20 @@ function usedFiles(page) {
 test('every complete program in the manual is run by a test', () => {
   const run = [
     ...Object.values(FOLLOWED).flatMap(usedFiles),
-    ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE, codeOf(docsPage('guides/migrate-at-boot'))[0]],
+    ...[EMBEDDED, SERVICE, codeOf(docsPage('guides/migrate-at-boot'))[0]],
     // guides.test.ts runs these.
     ...['Express', 'NestJS', 'Next.js'].flatMap((name) => [
       ...filesOf(docsChapter('guides/frameworks', name)).values(),
     ]),
     ...filesOf(OTHER_RUNNERS).values(),
     HOT_RELOAD,
-    ...codeOf(docsPage('operations/applications')), // security/applications.test.ts runs it.
+    ...codeOf(docsPage('operations/namespaces')), // security/applications.test.ts runs it.
     codeOf(docsPage('guides/frameworks', 'Serverless functions'))[0],
   ];
   const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
   const saved = Object.values(FOLLOWED).flatMap((page) => [...filesOf(page).values()]);
   const programs = [README, ...pages].flatMap(codeOf).filter(isComplete);
-  expect(programs).toEqual(expect.arrayContaining([TUTORIAL, EMBEDDED, VITEST, MEMORY]));
+  expect(programs).toEqual(expect.arrayContaining([EMBEDDED, SERVICE]));
   expect([...programs, ...saved].filter((code) => !run.includes(code))).toEqual([]);
 });
 
@@ -162,9 +165,9 @@ describe('from the packed package', { concurrent: true }, () => {
     await using store = text.includes('REDIS_URL') ? await redis(context) : undefined;
     const needsNode = !/raftd --listen |'raftd\/testing'/.test(text);
     await using cluster = needsNode ? await startCluster({ nodes: 1, flags: PATIENT }) : undefined;
-    const [own, unused, receiver, http] = await allocatePorts(4);
-    const ports = { 7400: own, 7499: unused, 4318: receiver, 3000: http };
-    const page = text.replace(/\b(7400|7499|4318|(?<=1:)3000)\b/g, (port) => ports[port]);
+    const [own, receiver, http] = await allocatePorts(3);
+    const ports = { 7400: own, 4318: receiver, 3000: http };
+    const page = text.replace(/\b(7400|4318|(?<=1:)3000)\b/g, (port) => ports[port]);
     const directory = project();
     // The last two keep PM2 from looking for updates.
     const pm2 = [
@@ -261,42 +264,6 @@ describe('from the packed package', { concurrent: true }, () => {
     await using client = await connect(`127.0.0.1:${ports[0]}`, { callTimeoutMs: 60_000 });
     await client.put('greeting', 'hello');
     expect((await client.status()).nodes).toHaveLength(3);
-  });
-
-  test('the frozen worker of the tutorial is refused, campaigns again and exits', async (context) => {
-    const page = docsPage('guides/tutorial');
-    await using database = await postgres(context);
-    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
-    const psql = (sql) => execute(ROOT, 'psql', '-XAtc', sql, database.url);
-    await psql(/psql -c '(CREATE.*)'/.exec(page)[1]);
-    const { directory: PGHOST, port: PGPORT } = database;
-    const env = { PGHOST, PGPORT, PGUSER: 'postgres', RAFTD_ENDPOINTS: cluster.endpoints };
-    // The tutorial stays unchanged, so its own output is the signal to freeze it.
-    const freeze = `
-      const print = console.log;
-      console.log = (...words) => {
-        print(...words);
-        if (words[0].startsWith('charging customer 2')) process.kill(process.pid, 'SIGSTOP');
-      };`;
-    const directory = project({ 'bill.mjs': TUTORIAL, 'frozen.mjs': freeze + TUTORIAL });
-
-    const first = start(context, directory, 'frozen.mjs', env);
-    await untilPrinted(first, 'customer 2');
-    const second = start(context, directory, 'bill.mjs', env);
-    expect(await second.exit, second.errors).toEqual([0, null]);
-    first.child.kill('SIGCONT');
-    expect(await first.exit, first.errors).toEqual([0, null]);
-    // On a stalled machine, a worker can lose its leadership and print a line again.
-    const linesOf = (text) => [
-      ...new Set(
-        text.replace(/token \d+/g, 'token').match(/^(charging customer [129]|refused).*/gm),
-      ),
-    ];
-    const [before, after] = blocksOf(page, 'console')[0].split('^Z');
-    const [standby, woken] = after.split('$ fg');
-    expect(new Set(linesOf(first.output))).toEqual(new Set(linesOf(before + woken)));
-    expect(linesOf(second.output)).toEqual(expect.arrayContaining(linesOf(standby)));
-    expect(await psql('SELECT customer FROM bills ORDER BY 1')).toBe('1\n2\n3\n4\n5\n6\n7\n8\n9\n');
   });
 
   test('the programs of the accounts guide refuse wrong arguments', async (context) => {
@@ -505,11 +472,8 @@ describe('from the packed package', { concurrent: true }, () => {
   });
 
   test.for([
-    ['guides/examples', 'job.mjs', 'report for'],
-    ['guides/client', 'service.mjs', 'working'],
     ['guides/elections', 'worker.mjs', `${hostname()} leads`],
-    ['guides/elections', 'follow.mjs', 'nobody leads'],
-    ['guides/keys', 'observe.mjs', 'limits'],
+    ['guides/elections', 'consumer.mjs', 'started'],
     ['guides/shards', 'shards.mjs', 'took shard'],
   ])('%s: %s stops cleanly on SIGINT and SIGTERM', async ([page, file, text], context) => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
@@ -580,8 +544,9 @@ describe('from the packed package', { concurrent: true }, () => {
     expect(await raise(older)).toBe('raised\n');
   });
 
-  test('the Vitest example passes', async () => {
-    const directory = project({ 'bill.test.ts': VITEST });
+  test('a failover test passes in Vitest', async () => {
+    const example = readFileSync(join(ROOT, 'packages/testing/test/example.test.ts'), 'utf8');
+    const directory = project({ 'bill.test.ts': example.replace(/@raftd(\/client)?/g, 'raftd') });
     const vitest = [
       'node_modules/vitest/vitest.mjs',
       'run',
@@ -591,10 +556,5 @@ describe('from the packed package', { concurrent: true }, () => {
     const flags = [...vitest, '--outputFile=report.json'];
     await execute(directory, process.execPath, ...flags);
     expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).numPassedTests).toBe(1);
-  });
-
-  test("the memory guard's example passes its own assertions", async () => {
-    const directory = project({ 'memory.mjs': MEMORY });
-    await expect(execute(directory, process.execPath, 'memory.mjs')).resolves.toBe('');
   });
 });

@@ -71,6 +71,12 @@ async function expectGuide(text: string, project: string, prelude = '') {
   await expect(followGuide(page, project, setUp)).resolves.toBeUndefined();
 }
 
+/** A chapter of the frameworks guide, after the steps of the set-up that provide a node. */
+function frameworkGuide(name: string): string {
+  const setUp = docsPage('guides/tutorial', 'Set up').replace(/^\$ npm .*\n\.{3}\n.*\n/m, '');
+  return setUp.replace('node_modules/.bin/', '') + docsChapter('guides/frameworks', name);
+}
+
 describe('the client package', () => {
   let project = '';
   beforeAll(async () => {
@@ -169,7 +175,7 @@ describe('the client package', () => {
     'the %s guide works as written',
     async (name, context) => {
       requireProgram(context, 'curl');
-      await expectGuide(docsChapter('guides/frameworks', name), emptyProject(CLIENT));
+      await expectGuide(frameworkGuide(name), emptyProject(CLIENT));
     },
   );
 
@@ -178,11 +184,7 @@ describe('the client package', () => {
     async (context) => {
       requireProgram(context, 'curl');
       const app = emptyProject(CLIENT);
-      await expectGuide(
-        docsChapter('guides/frameworks', 'Next.js'),
-        app,
-        'export NEXT_TELEMETRY_DISABLED=1',
-      );
+      await expectGuide(frameworkGuide('Next.js'), app, 'export NEXT_TELEMETRY_DISABLED=1');
 
       await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
       await using client = await connect(cluster.endpoints);

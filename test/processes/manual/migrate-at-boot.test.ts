@@ -15,7 +15,7 @@ import { codeOf, docsPage } from '../../src/page.js';
 import { A } from '../../suites/fencing/guard.js';
 import { useServer } from '../../suites/fencing/store-contract.js';
 
-const [GUARDED, ADVISORY, GET_LOCK] = codeOf(docsPage('guides/migrate-at-boot'));
+const [GUARDED] = codeOf(docsPage('guides/migrate-at-boot'));
 const BACKFILL = 'UPDATE prices SET cents = cents * 100';
 
 function start(code: string, env = {}) {
@@ -34,17 +34,6 @@ function start(code: string, env = {}) {
 async function expectExit(replica, status: number, text = '') {
   expect(await replica.exit, replica.output).toBe(status);
   expect(replica.output).toContain(text);
-}
-
-/** Runs one of the advisory examples with a tool that runs `steps` unless the price has changed. */
-function startAdvisory(code: string, url: string, steps: readonly string[]) {
-  return start(`const url = '${url}';
-    async function applyMigrations(db) {
-      const result = await db.query('SELECT cents FROM prices');
-      if ((result.rows ?? result[0])[0].cents !== 1) return;
-      for (const step of ${JSON.stringify(steps)}) await db.query(step);
-    }
-    ${code}`);
 }
 
 describe('on PostgreSQL', () => {
@@ -133,23 +122,6 @@ describe('on PostgreSQL', () => {
     await expectExit(boot(), 1, '25001');
     expect(await price()).toBe(1);
   });
-
-  test.for(['SIGKILL', 'SIGSTOP'])(
-    'an advisory lock allows that index, after %s',
-    async (signal) => {
-      const boot = () => startAdvisory(ADVISORY, used.server.url, [WAIT, INDEX, BACKFILL]);
-      await db.query('SELECT pg_advisory_lock(1)');
-      const first = boot();
-      await untilWaiting();
-      first.child.kill(signal);
-      const second = boot();
-      await untilFound("SELECT FROM pg_stat_activity WHERE query LIKE 'SELECT pg_try%'");
-      await db.query('SELECT pg_advisory_unlock(1)');
-      first.child.kill('SIGCONT');
-      await expectExit(second, 0);
-      expect([await first.exit, await price()]).toEqual([signal === 'SIGKILL' ? null : 0, 100]);
-    },
-  );
 });
 
 describe('on MariaDB', () => {
@@ -171,23 +143,4 @@ describe('on MariaDB', () => {
     await expect(writing).rejects.toThrow('INVALID_OPERATION');
     expect(await rows('SELECT * FROM prices')).toEqual([{ cents: 1 }]);
   });
-
-  test.for(['SIGKILL', 'SIGSTOP'])(
-    'GET_LOCK applies a migration once, after %s',
-    async (signal) => {
-      const steps = ["DO GET_LOCK('test', 3600)", ALTER, BACKFILL];
-      const boot = () => startAdvisory(GET_LOCK, used.server.url, steps);
-      const WAITING = "SELECT 1 FROM information_schema.processlist WHERE state = 'User lock'";
-      await db.query("DO GET_LOCK('test', 0)");
-      const first = boot();
-      await expect.poll(() => rows(WAITING)).toHaveLength(1);
-      const second = boot();
-      await expect.poll(() => rows(WAITING)).toHaveLength(2);
-      first.child.kill(signal);
-      await db.query("DO RELEASE_LOCK('test')");
-      first.child.kill('SIGCONT');
-      await expectExit(second, 0);
-      expect(await rows('SELECT * FROM prices')).toEqual([{ cents: 100, currency: null }]);
-    },
-  );
 });

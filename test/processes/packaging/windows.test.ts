@@ -61,7 +61,7 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     const [service, evict] = blocksOf(docsPage('guides/develop-locally'), 'js');
     const files = [
       ...filesOf(readFileSync(join(ROOT, 'README.md'), 'utf8')),
-      ...filesOf(docsPage('guides/examples') + docsPage('guides/testing')),
+      ...filesOf(docsPage('guides/locks') + docsPage('guides/testing')),
       ['service.mjs', service.replace('async function', `${evict}$&`)],
       ['empty', ''],
     ];
@@ -76,7 +76,7 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
   });
 
   test.for([
-    ['the short examples, the keep-alive thread, the guards and raftd/testing', 'programs'],
+    ['a lock, a job, the keep-alive thread, the guards and raftd/testing', 'programs'],
     ['an embedded node restarts, locks its directory, and hands over at a save', 'embedded'],
     ['three nodes lose nothing through snapshots, kills, a backup and a restore', 'cluster'],
   ])('%s', async ([title, name], context) => {

@@ -302,7 +302,7 @@ test("doctor fails while both names are at work, and the manual's move repeats n
     });
   await runTwice(old);
   await old.put('checkpoint/billing', '7');
-  const [program] = blocksOf(docsPage('operations/applications'), 'js');
+  const [program] = blocksOf(docsPage('operations/namespaces'), 'js');
   const library = own('../../../packages/client/dist/index.js');
   const file = join(scratch, 'move.mjs');
   writeFileSync(

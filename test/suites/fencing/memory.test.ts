@@ -77,8 +77,7 @@ test.each([false, true])(
   },
 );
 
-test('the examples of the embedded stores in the manual work', async () => {
-  await runExample(exampleOf('guides/fencing-stores.md', 'Memory'), {});
+test('the LevelDB example in the manual works', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'raftd-fencing-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const charge = (leadership: object) =>

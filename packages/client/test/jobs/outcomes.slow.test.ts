@@ -25,7 +25,7 @@ const outcomesOf = async (job, options?) =>
 test("the manual's example charges once a day through a trigger, a rename and a rollback", () =>
   withTestCluster(ONE_NODE, async (cluster) => {
     const manual = readFileSync(
-      new URL('../../../../docs/guides/jobs.md', import.meta.url),
+      new URL('../../../../docs/guides/tutorial.md', import.meta.url),
       'utf8',
     );
     const code = /```js\n(.*?)```/s.exec(manual)[1].replace(/^import .*/gm, '');
@@ -46,7 +46,7 @@ test("the manual's example charges once a day through a trigger, a rename and a 
           schedule: (_, options, job) =>
             client.schedule(name, { ...options, signal: end.signal, onNotice: () => 0 }, job),
         }),
-        process: { on: () => undefined },
+        process: { on: () => undefined, env: {} },
         console: { log: () => undefined },
         pg: { Pool },
         createFence: () => ({ protect() {}, raise() {}, write: (_, write) => write(transaction) }),

@@ -2,7 +2,7 @@ import type { Finding, ProbedNode } from './checks.js';
 
 const REMEDY =
   'If one program is moving into its namespace, stop its old workers, and check what ran twice. ' +
-  'If they are two programs, give each a namespace. See docs/operations/applications.md.';
+  'If they are two programs, give each a namespace. See docs/operations/namespaces.md.';
 
 /** The names that have a holder both in a namespace and outside, according to the Raft leader. */
 export function appFindings(nodes: readonly ProbedNode[], leader: string): readonly Finding[] {
