@@ -12,6 +12,17 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .description('run a job on a schedule; only one instance runs it at each scheduled time')
     .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
     .option('--timezone <ZONE>', 'IANA time zone of EXPR (default: UTC)')
+    .option(
+      '--retries <N>',
+      'how many times to retry a failed run, or Infinity',
+      countOrInfinity,
+      0,
+    )
+    .option(
+      '--run-timeout <DURATION>',
+      'stop CMD after this long; the run counts as failed',
+      durationMs,
+    )
     .addOption(
       choiceOption(
         '--missed <POLICY>',
@@ -22,17 +33,6 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .option(
       '--late <DURATION>',
       'with --missed skip, how late a run may still start (default: 30s)',
-      durationMs,
-    )
-    .option(
-      '--retries <N>',
-      'how many times to retry a failed run, or Infinity',
-      countOrInfinity,
-      0,
-    )
-    .option(
-      '--run-timeout <DURATION>',
-      'stop CMD after this long; the run counts as failed',
       durationMs,
     )
     .option(
