@@ -72,13 +72,33 @@ export function valueText(record: KeyRecord): string {
   return textOf(buffer, byteOffset, length);
 }
 
-/**
- * Returns an equal record that does not keep the buffer of a log entry or snapshot alive. With
- * `isLazy`, a small value keeps it until the first read. The next snapshot reads all values.
- */
-export function storedRecord(record: KeyRecord, isLazy: boolean = false): KeyRecord {
+/** Returns an equal record that does not keep the buffer of a log entry alive. */
+export function storedRecord(record: KeyRecord): KeyRecord {
   const { key, value, createRevision, modRevision, version, lease } = record;
-  const isCompact = value.length > 0 && value.length <= COMPACT_BYTES_MAX;
-  if (isCompact) return new CompactRecord(record, isLazy);
+  if (isCompact(value)) return new CompactRecord(record, false);
   return { key, value: ownBytes(value), createRevision, modRevision, version, lease };
+}
+
+function isCompact({ length }: Uint8Array): boolean {
+  return length > 0 && length <= COMPACT_BYTES_MAX;
+}
+
+/**
+ * Stores the records of one snapshot. Copying a million values would delay the first write by over
+ * a second, so a small value keeps the snapshot's buffer until its first read. The next snapshot
+ * reads all values.
+ */
+export class RestoredRecords {
+  #smallBytes = 0;
+  #otherBytes = 0;
+
+  store(record: KeyRecord): KeyRecord {
+    const { key, value } = record;
+    const isSmall = isCompact(value);
+    if (isSmall) this.#smallBytes += value.length;
+    this.#otherBytes += key.length + (isSmall ? 0 : value.length);
+    // Keys and large values are copied, so a buffer that stays would hold them a second time.
+    const isLazy = isSmall && this.#otherBytes <= this.#smallBytes / 4;
+    return isLazy ? new CompactRecord(record, true) : storedRecord(record);
+  }
 }
