@@ -235,6 +235,10 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: ['bench/dist/main.js', '--only', 'lock-soak', '--peers', 'none'],
     environment: { RAFTD_LOCK_MINUTES: '8' },
   },
+  exits: {
+    description: 'each way in which a worker can crash or exit, with each kind of work',
+    args: [TEST, 'workers/crashes.test', 'workers/exit.test'],
+  },
   overlap: {
     description: 'failovers of real workers for each kind of fault',
     args: [TEST, 'test/processes/workers/overlap.test.ts'],

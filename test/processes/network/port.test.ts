@@ -9,6 +9,7 @@ import { leaderOf, logged } from '../../src/index.js';
 import { FIXED, SCRATCH } from '../../src/port/conversations.js';
 import { Traffic } from '../../src/port/traffic.js';
 import { Random } from '../../src/random.js';
+import { sampleSize } from '../../suites/samples.js';
 
 const SEED = Number(process.env['RAFTD_SEED'] ?? 2025);
 const IS_LONG = process.env['RAFTD_PORT_CONNECTIONS'] !== undefined;
@@ -95,10 +96,10 @@ async function freezeRepeatedly(leader, follower, freezes, signal) {
   }
 }
 
-test.concurrent.for([
-  ['plain text', false, 0.7],
-  ['mutual TLS', true, 0.3],
-])(
+const PLAIN = ['plain text', false, 0.7];
+const SECURE = ['mutual TLS', true, 0.3];
+
+test.concurrent.for(sampleSize([SECURE], [PLAIN, SECURE]))(
   'valid, mutated and interrupted requests of every protocol leave a cluster running: %s',
   { timeout: 300_000 + WAIT.timeout + CONNECTIONS * 30 },
   async ([name, secure, share], { expect }) => {

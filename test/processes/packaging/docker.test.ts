@@ -74,7 +74,10 @@ test('compose.yaml has the settings and limits of the chart', () => {
   }
 });
 
-test('a worker keeps its grant through an upgrade, a new secret and a lost volume', async () => {
+// manual/how-tos.test.ts has these procedures for systemd.
+test('a worker keeps its grant through an upgrade, a new secret and a lost volume', {
+  tags: ['programs'],
+}, async () => {
   const { site, docker, follow, writeOverride } = await makeSite();
   await docker.shell(commands('Start three nodes').join(''));
   writeOverride();

@@ -10,8 +10,8 @@ import { promisify } from 'node:util';
 import { startCluster } from '@raftd/scripts';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
+import { samplePairs } from '../../suites/samples.js';
 import {
-  CLIENT,
   expectFree,
   holdersOf,
   newName,
@@ -89,15 +89,15 @@ describe('of two crashes in a row, the first hands over and the second waits', (
     ],
   };
 
-  test.for([
+  const CASES = [
     ...Object.keys(WAYS).map((way) => ['an election', way]),
-    ...['shards', 'a job'].flatMap((kind) => [
-      [kind, 'close-with-grace'],
-      [kind, 'exit(0) in a listener'],
-      [kind, 'close()'],
-      [kind, "the call's own signal"],
-    ]),
-  ])('%s, with %s', async ([kind, way]) => {
+    ...samplePairs(
+      ['shards', 'a job'],
+      ['close-with-grace', 'exit(0) in a listener', 'close()', "the call's own signal"],
+    ),
+  ];
+
+  test.for(CASES)('%s, with %s', async ([kind, way]) => {
     const [listeners, fault = 'crash()'] = WAYS[way];
     const source = `${listeners} ${working(kind, fault)} running.catch(Date);`;
     const { name } = await runWorker(source);
@@ -361,7 +361,7 @@ describe('a stop that counts as a crash says why, once', () => {
     ['process.exitCode = 3; stop.abort(); await running; exit()', 'process.exitCode is 3'],
   ];
 
-  test.for(Object.keys(KINDS).flatMap((kind) => WAYS.map((way) => [kind, ...way])))(
+  test.for(samplePairs(Object.keys(KINDS), WAYS).map((pair) => pair.flat()))(
     '%s, with %s',
     async ([kind, handler, why]) => {
       const { stderr } = await runWorker(
@@ -385,9 +385,10 @@ test.for([
   expect((await runWorker(source, { cluster, releaseTimeoutMs: 200 })).code).toBe(0);
 });
 
+const MODULES = new URL('../../../packages/client/dist/', import.meta.url);
 /** Listens to the stop signals, as a second copy of raftd in the program does. */
 const SECOND_COPY = `
-  (await import('${new URL('process/stop-signals.js?copy', CLIENT)}')).onStopSignal(Date);`;
+  (await import('${MODULES}process/stop-signals.js')).onStopSignal(Date);`;
 
 test('two copies of raftd let close-with-grace replace its listeners', async () => {
   const action = `{ await promisify(exec)('true'); ${SIGTERM}; }`;

@@ -8,9 +8,12 @@ import { commandFor } from './runtimes.js';
 
 export const shared = new SharedCluster();
 const PATIENCE = { timeout: 30_000, interval: 20 };
-/** Set `RAFTD_CLIENT` to the entry file of another release to see how that one behaves. */
+/**
+ * The published bundle, which loads in a third of the time of the separate modules. Set
+ * `RAFTD_CLIENT` to the entry file of another release to see how that one behaves.
+ */
 export const CLIENT =
-  process.env['RAFTD_CLIENT'] ?? new URL('../../../packages/client/dist/index.js', import.meta.url);
+  process.env['RAFTD_CLIENT'] ?? new URL('../../../dist/client/dist/index.js', import.meta.url);
 
 let names = 0;
 export const newName = () => `exit-${(names += 1)}`;

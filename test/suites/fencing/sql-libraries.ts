@@ -7,7 +7,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { isStopped } from '../../src/process-state.js';
 import { A, B } from './guard.js';
 import { librariesOf } from './libraries.mjs';
-import { CHARGES, describeLibraries, open, prepareCharges } from './library-setup.js';
+import { CHARGES, describeLibraries, open, prepareCharges, tagsOf } from './library-setup.js';
 import type { SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
@@ -163,7 +163,9 @@ export function testLibraries(sql: SqlAdapter) {
     });
   });
 
-  test('with each library, a frozen leader is replaced, charges nothing and leads again', async () => {
+  test('with each library, a frozen leader is replaced, charges nothing and leads again', {
+    tags: tagsOf(sql, 'all'),
+  }, async () => {
     await prepareCharges(sql);
     const { endpoints } = await (starting ??= startCluster({ nodes: 1 }));
     await using client = await connect(endpoints);
