@@ -17,17 +17,14 @@ const RESTART_MAX_MS = 180_000;
 /** The number of keys that one transaction creates. go/fill.go uses the same number. */
 const KEYS_PER_TRANSACTION = 40;
 /**
- * The puts that a raftd node replays at the restart, for each key. With a few more, it would take a
- * snapshot as soon as the load ends.
+ * The most puts that overwrite keys. It is enough to cause a snapshot in etcd and ZooKeeper, which
+ * take one after at most 100,000 entries.
  */
-const REPLAYED_PUTS_PER_KEY = 0.065;
-/**
- * The most puts that overwrite keys in etcd and ZooKeeper. It is enough to cause a snapshot, which
- * they take after at most 100,000 entries.
- */
-const PEER_PUTS_MAX = 135_000;
+const PUTS_MAX = 135_000;
 const IDLE_CPU_MS_PER_SECOND = 200;
 const IDLE_WAIT_SECONDS = 30;
+/** Long enough for a node to notice that the load has ended. */
+const CALM_MS = 3_000;
 
 const keyAt = (index: number): string => `/put-${index}`;
 
@@ -43,6 +40,8 @@ export async function measureRestart(
     const { protocol } = await cluster.target();
     await (protocol === 'raftd' ? fillRaftd : fillPeer)(cluster, keys);
     await untilIdle(cluster);
+    if (protocol === 'raftd')
+      printProgress(`${cluster.name} will replay up to ${await replayed(cluster)} entries`);
     await killAll(cluster);
   }
   for (const cluster of clusters) {
@@ -56,10 +55,6 @@ export async function measureRestart(
   }
 }
 
-/**
- * Creates the keys, and overwrites them until the oldest of the nodes' snapshots holds all keys and
- * has a fixed age, so that every run restarts with the same amount of log to replay.
- */
 async function fillRaftd(cluster: Cluster, keys: number): Promise<void> {
   await using client = await connect((await cluster.target()).addresses);
   const value = new Uint8Array(256);
@@ -69,33 +64,28 @@ async function fillRaftd(cluster: Cluster, keys: number): Promise<void> {
     const names = Array.from({ length }, (_, at) => keyAt(first + at));
     await client.txn({ then: names.map((key) => ({ type: 'put', key, value })) });
   });
-  const position = async (): Promise<{ snapshot: number; commit: number }> => {
-    const nodes = (await client.status()).nodes.filter((node) => node.reachable);
-    return {
-      snapshot: Math.min(...nodes.map((node) => node.snapshotIndex ?? 0)),
-      commit: Math.max(...nodes.map((node) => node.commitIndex)),
-    };
-  };
-  const entries = Math.ceil(keys * REPLAYED_PUTS_PER_KEY);
-  const filled = await position();
-  for (let at = filled, turn = 0; ; at = await position()) {
-    const left = at.snapshot < filled.commit ? Infinity : at.snapshot + entries - at.commit;
-    if (left <= 0) return;
-    await parallel(Math.min(left, 20_000), 1_000, async () => {
-      await client.put(keyAt(turn++ % keys), value);
-    });
-  }
+  await parallel(Math.min(keys, PUTS_MAX), 1_000, async (at) => {
+    await client.put(keyAt(at), value);
+  });
+}
+
+/** The number of entries after the oldest of the nodes' snapshots. */
+async function replayed(cluster: Cluster): Promise<number> {
+  await using client = await connect((await cluster.target()).addresses);
+  const nodes = (await client.status()).nodes.filter((node) => node.reachable);
+  return Math.max(...nodes.map((node) => node.commitIndex - (node.snapshotIndex ?? 0)));
 }
 
 async function fillPeer(cluster: Cluster, keys: number): Promise<void> {
   await using load = new LoadGenerator(cluster);
-  const overwrites = Math.min(keys, PEER_PUTS_MAX);
+  const overwrites = Math.min(keys, PUTS_MAX);
   const workload = { ...PUT_CONNECTIONS, inFlight: 1_024, keys, overwrites };
   await load.run(workload, { warmupMs: 0, measureMs: 0 });
 }
 
 /** Lets the nodes finish a snapshot that they have begun. */
 async function untilIdle(cluster: Cluster): Promise<void> {
+  await sleep(CALM_MS);
   for (let second = 0; second < IDLE_WAIT_SECONDS; second += 1) {
     const before = totalCpuMs(cluster.pids());
     await sleep(1_000);
