@@ -5,9 +5,13 @@ import type { LeaseContext } from '../core/contexts.js';
 import { type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import type { WaitingCampaign } from '../telemetry/metrics.js';
 import { newCampaignId } from './campaign-id.js';
-import type { GrantOptions } from './campaign.js';
 import type { Grant, SuspectPolicy } from './grant.js';
-import { encodeMetadata } from './metadata.js';
+import { encodeMetadata, type Metadata } from './metadata.js';
+
+type Given = Exclude<keyof CampaignTerms, 'election' | 'metadata' | 'sinceMs' | 'place'>;
+type Options = { readonly [Name in Given]?: CampaignTerms[Name] | undefined } & {
+  readonly metadata?: Metadata | undefined;
+};
 
 /** A campaign's options with their defaults. The caller may reuse its own object meanwhile. */
 export class CampaignTerms implements WaitingCampaign {
@@ -23,11 +27,11 @@ export class CampaignTerms implements WaitingCampaign {
   readonly reclaims: Grant | undefined;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
-  readonly onQueued: GrantOptions['onQueued'];
+  readonly onQueued: ((position: number) => void) | undefined;
   readonly sinceMs: number;
   place: WaitingCampaign['place'] = undefined;
 
-  constructor(core: LeaseContext, election: string, options: GrantOptions) {
+  constructor(core: LeaseContext, election: string, options: Options) {
     const { onLease, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
     const { candidate = core.options.label, onSuspect = 'pause' } = options;
     const { shared = false, priority = 0, calmMs = 0 } = options;

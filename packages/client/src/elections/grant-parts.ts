@@ -4,11 +4,19 @@ import type { CampaignId, FencingToken, LiveGrant } from '@raftd/protocol';
 import type { Ending } from '../base/endings.js';
 import type { LossReason } from '../base/errors.js';
 import type { LeaseContext } from '../core/contexts.js';
-import type { LeaseListener } from '../leases/held-lease.js';
+import type { HeldLease, LeaseListener } from '../leases/held-lease.js';
 import { revoke } from '../leases/lease-commands.js';
 import { EXITING } from '../process/holdings.js';
-import type { CampaignTerms } from './campaign-terms.js';
-import type { Grant } from './grant.js';
+
+/** The part of `Grant` that these classes use. */
+interface Grant {
+  readonly lease: HeldLease;
+  onGrants(grants: readonly LiveGrant[], attempt: number): void;
+  refresh(): void;
+  lose(reason: LossReason, cause: unknown): void;
+  stop(reason: LossReason, options: { readonly renew: boolean; readonly cause: unknown }): void;
+  releaseInBackground(): void;
+}
 
 export class GrantFacts {
   readonly election: string;
@@ -19,7 +27,11 @@ export class GrantFacts {
   readonly metadata: Uint8Array;
   readonly shared: boolean;
 
-  constructor(terms: CampaignTerms, campaignId: CampaignId, token: FencingToken) {
+  constructor(
+    terms: Omit<GrantFacts, 'campaignId' | 'token'>,
+    campaignId: CampaignId,
+    token: FencingToken,
+  ) {
     this.election = terms.election;
     this.candidate = terms.candidate;
     this.campaignId = campaignId;
