@@ -1,4 +1,4 @@
-import { RaftdError } from '@raftd/client/internal/errors';
+import { RaftdError } from '@raftd/protocol';
 import { describeFailure, ListenFailure } from '@raftd/node/internal';
 import { UsageError } from '@raftd/node/internal/values';
 import { InvalidOption } from '@raftd/raft';

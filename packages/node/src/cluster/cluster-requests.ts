@@ -1,5 +1,5 @@
 import type { Client, ConnectOptions } from '@raftd/client';
-import { RaftdError } from '@raftd/client/internal/errors';
+import { RaftdError } from '@raftd/protocol';
 import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from './credential-variables.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import type { RaftdSettings } from '../settings/settings.js';

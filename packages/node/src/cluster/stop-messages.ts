@@ -1,4 +1,4 @@
-import { RaftdError } from '@raftd/client/internal/errors';
+import { RaftdError } from '@raftd/protocol';
 import { NodeFault } from '@raftd/server';
 import { shellWord } from '../settings/shell-word.js';
 import type { Peer } from './known-peers.js';

@@ -2,7 +2,7 @@
 // no log, so it knows no members, and must ask the cluster about itself as a client.
 
 import type { Client, MemberList } from '@raftd/client';
-import { RaftdError } from '@raftd/client/internal/errors';
+import { RaftdError } from '@raftd/protocol';
 import { type Logger, NodeFault, type Server } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
 import type { NodeCertificates } from '../certificates/node-certificates.js';

@@ -1,4 +1,4 @@
-import { RaftdError } from '@raftd/client/internal/errors';
+import { RaftdError } from '@raftd/protocol';
 import { InvalidOption } from '@raftd/raft';
 import { NodeFault } from '@raftd/server';
 import { StorageError } from '@raftd/storage';
