@@ -106,7 +106,7 @@ spec:
               app.kubernetes.io/name: raftd
       containers:
         - name: raftd
-          image: example.com/raftd:2.0.0
+          image: example.com/raftd:3.0.0
           args:
             - --listen=0.0.0.0:7400
             - --auto-rejoin
