@@ -9,6 +9,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { execute } from '../../src/execute.js';
 import { requireProgram } from '../../src/require-program.js';
 
+const TUNING = new URL('../../../packages/node/dist/host/heap-tuning.js', import.meta.url);
+
 test('clients cannot take the file descriptors that storage needs', async (context) => {
   const prlimit = requireProgram(context, 'prlimit');
   await using cluster = await startCluster({ nodes: 1, wrapper: () => [prlimit, '--nofile=256'] });
@@ -54,9 +56,8 @@ test('raftd waits for a listen address that appears after it has started', async
 });
 
 test('the young generation grows under load, and stays at no more than 16 MiB', async () => {
-  const tuning = new URL('../../../packages/node/dist/host/heap-tuning.js', import.meta.url);
   const program = `
-    const { withHeapTuning } = await import(${JSON.stringify(tuning)});
+    const { withHeapTuning } = await import(${JSON.stringify(TUNING)});
     await withHeapTuning(async () => undefined);
     const recent = [];
     const sizes = [];
@@ -75,4 +76,26 @@ test('the young generation grows under load, and stays at no more than 16 MiB', 
   );
   expect(mebibytes).toBeGreaterThan(8);
   expect(mebibytes).toBeLessThanOrEqual(16);
+});
+
+test('a snapshot above a small heap limit loads without constant full collections', async () => {
+  const program = `
+    const { tuneHeapFor, withHeapTuning } = await import(${JSON.stringify(TUNING)});
+    await withHeapTuning(async () => undefined);
+    tuneHeapFor({ storedBytes: () => 0, loadingBytes: () => 200 * 2 ** 20 });
+    const profiler = new v8.GCProfiler();
+    profiler.start();
+    const buffers = [];
+    while (buffers.length < 200) {
+      buffers.push(Buffer.allocUnsafeSlow(2 ** 20));
+      Array.from({ length: 5_000 }, (_, at) => ({ at }));
+      await new Promise(setImmediate);
+    }
+    const full = profiler.stop().statistics.filter((one) => one.gcType === 'MarkSweepCompact');
+    // The test reads what is printed.
+    console.log(full.length);`;
+  const flags = ['--max-old-space-size=64', '--input-type=module'];
+  const collections = Number(await execute('.', process.execPath, ...flags, '-e', program));
+  expect(collections).toBeGreaterThan(0);
+  expect(collections).toBeLessThan(20);
 });
