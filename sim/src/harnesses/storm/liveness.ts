@@ -147,7 +147,9 @@ function waitsForRoom({ cluster, clientPool }: LivenessRun, core: readonly Storm
     ({ vacantSinceMs, pause, grants, queue }) =>
       (vacantSinceMs ?? pause) === undefined && grants.size + queue.size === 0,
   );
-  const areCampaigns = clientPool.pending().every((call) => /: (lead|acquire),/.test(call));
+  const areCampaigns = clientPool
+    .pending()
+    .every((call) => /: (lead|acquire|acquire-all),/.test(call));
   return areCampaigns && kept.length >= state.settings.electionsMax;
 }
 
