@@ -1,4 +1,4 @@
-import type { ByteString, Coordinator, KeyRecord } from '@raftd/coordinator';
+import type { ByteString, Coordinator, KeyRecord, KeySpan } from '@raftd/coordinator';
 import { isSameContent } from '../../src/checkers/history/same-content.js';
 import { InvariantBroken } from '../../src/checkers/invariants/invariant.js';
 import type { Rng } from '../../src/kernel/random.js';
@@ -12,6 +12,11 @@ interface Bookmark {
 
 const BOOKMARKS_MAX = 100;
 const KEYS = ['', 'a', 'ab', 'b', 'c', 'z'] as const;
+/** Ranges that a query may read after its first one. */
+const OTHERS = [
+  { start: 'a', end: 'b' },
+  { start: 'c', end: 'z' },
+] as KeySpan[];
 /** Zero and invalid limits mean the maximum. */
 const LIMITS: readonly number[] = [1, 1, 1, 2, 3, 0, -1, 0.5, Number.NaN];
 const NO_CURSORS: readonly string[] = ['x', '1.2', '1.1.9.a', '1.1.1.ab', '-1.1.1.a'];
@@ -31,8 +36,9 @@ export class RangePager {
     const start = rng.pick(KEYS) as ByteString;
     const end = rng.percent(50) ? (rng.pick(KEYS) as ByteString) : undefined;
     const limit = rng.pick(LIMITS);
-    const whole = recordsOf(machine, start, end);
-    const page = machine.query({ type: 'range', start, end, limit });
+    const others = OTHERS.filter(() => rng.percent(25));
+    const whole = [{ start, end }, ...others].flatMap((it) => recordsOf(machine, it.start, it.end));
+    const page = machine.query({ type: 'range', start, end, limit, others });
     if (page.type === 'range') this.#read(machine, page, whole);
   }
 

@@ -6,6 +6,7 @@ import type {
   ClientCommand,
   LeaseId,
   LoggedCommand,
+  Permission,
   Principal,
   Query,
   SessionId,
@@ -13,7 +14,9 @@ import type {
 import type { Rng } from '../../kernel/random.js';
 import { FuzzEtcd, FUZZED_LEASES } from './fuzz-etcd.js';
 
-const USERS = ['u1', 'u2', 'u3'] as const;
+/** An application is a user and a role of the same name. */
+const APP = 'u3';
+const USERS = ['u1', 'u2', APP] as const;
 const ROLES = ['r1', 'r2'] as const;
 const ETCD_LEASE = FUZZED_LEASES[0] as LeaseId;
 const SECRETS = ['token1', 'token2', 'password1', 'password2'] as const;
@@ -25,9 +28,15 @@ const PREFIXES: Readonly<Record<Exclude<Access, 'admin' | 'backup'>, readonly st
   operate: ['e1', 'e3'],
   monitor: [''],
 };
-const PERMISSIONS = Object.entries(PREFIXES).flatMap(([access, prefixes]) =>
-  prefixes.map((prefix) => ({ access: access as Access, prefix })),
+/** Permissions for one election. No election is named `e`, so those for it must allow nothing. */
+const ONE_ELECTION = (['observe', 'campaign', 'operate'] as const).flatMap((access) =>
+  ['e', 'e2'].map((prefix): Permission => ({ access, prefix, end: '' })),
 );
+const PERMISSIONS = Object.entries(PREFIXES)
+  .flatMap(([access, prefixes]) =>
+    prefixes.map((prefix): Permission => ({ access: access as Access, prefix })),
+  )
+  .concat(ONE_ELECTION);
 
 /** One key, a range with an end, and a range without one. */
 const RANGES = [
@@ -56,7 +65,11 @@ export class FuzzUsers {
       ...ROLES.map((role) =>
         change('role-add', role, { permissions: PERMISSIONS.filter(() => rng.percent(45)) }),
       ),
-      ...USERS.map((user) => change('user-add', user, { roles: [rng.pick(ROLES)] })),
+      ...USERS.map((user) =>
+        user === APP
+          ? change('app-add', user, { permissions: ONE_ELECTION.filter(() => rng.percent(60)) })
+          : change('user-add', user, { roles: [rng.pick(ROLES)] }),
+      ),
       // A range that ends at the empty key must allow nothing, although an empty prefix would allow
       // everything.
       change('role-set-keys', 'r1', { permissions: [{ access: 'write', prefix: '', end: '' }] }),
@@ -109,6 +122,7 @@ export class FuzzUsers {
         start: key,
         end: rng.percent(30) ? undefined : (rng.pick(['b', 'd']) as ByteString),
         limit: 9,
+        others: rng.percent(30) ? [{ start: 'c' as ByteString, end: 'e' as ByteString }] : [],
       },
       { type: 'range-next', cursor: `1.9.${key.length}.${key}` },
       { type: 'lease-show', lease },
@@ -116,7 +130,7 @@ export class FuzzUsers {
       { type: 'etcd-lease-keys', lease, after: key },
       { type: 'election-list', prefix: rng.pick(['', 'e2']), limit: 9 },
       { type: 'election-history', election: `e${rng.whole(1, 3)}`, limit: 9 },
-      { type: 'auth-show' },
+      { type: 'auth-show', details: rng.percent(50) },
     ]);
   }
 
@@ -140,7 +154,7 @@ export class FuzzUsers {
   #change(): AuthChange {
     const rng = this.#rng;
     const user = rng.percent(95) ? rng.pick(USERS) : rng.pick(['root', 'not a name']);
-    const role = rng.percent(97) ? rng.pick(ROLES) : 'admin';
+    const role = rng.percent(97) ? rng.pick([...ROLES, APP]) : 'admin';
     const permissions = [rng.pick(PERMISSIONS)];
     const id = rng.pick(SECRETS);
     const secret = { id, kind: id.startsWith('token') ? 'token' : 'password', digest: id } as const;
@@ -153,6 +167,7 @@ export class FuzzUsers {
       [3, change('auth-enable-root', rng.pick(['root', user]))],
       [0.5, change('auth-disable', '')],
       [5, change('user-add', user, { roles: [role] })],
+      [3, change('app-add', user, { permissions })],
       [1, change('user-remove', user)],
       [6, change('user-grant', user, { roles: [role] })],
       [4, change('user-revoke', user, { roles: [role] })],

@@ -261,9 +261,13 @@ class PermissionModel {
     if (action === 'auth-disable') this.isEnabled = false;
     else if (action === 'auth-enable') this.#enable(sender);
     else if (action === 'auth-enable-root') this.isEnabled = true;
-    else if (action === 'user-remove' || action === 'role-remove') {
-      // Users, roles and prefixes never share a name in these runs.
-      this.#facts = this.#facts.filter((fact) => !fact.includes(name));
+    else if (action === 'app-add')
+      this.#facts.push(...listed, ['user', name], ['member', name, name]);
+    else if (action === 'user-remove') {
+      for (const kind of ['user', 'member', 'secret']) this.#drop(kind, name);
+    } else if (action === 'role-remove') {
+      this.#drop('allows', name);
+      this.#facts = this.#facts.filter(([kind, , role]) => kind !== 'member' || role !== name);
     } else if (action.endsWith('-revoke') || action === 'secret-remove') {
       for (const fact of listed) this.#drop(...fact);
     } else {
